@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 
 /// What a running call can find out about itself.
@@ -142,6 +143,16 @@ public interface TaskContext {
     /// @throws IllegalStateException `HYP-CALL-011` if the function declares no checkpoint
     /// @throws IllegalArgumentException `HYP-CALL-011` if it declares another type
     <T> Optional<T> restored(Class<T> type);
+
+    /// The fencing token of a lock that this call has taken through `Coordination`. Pass it along with each write
+    /// that the lock protects, so that the receiver can refuse the writes of an earlier holder.
+    ///
+    /// @param lock the name of the lock
+    /// @return the token, even if the lock was lost meanwhile; empty if the call has not taken the lock, or has
+    ///     released it
+    default OptionalLong fencingToken(String lock) {
+        return OptionalLong.empty();
+    }
 
     /// Opens the receiving end of a channel under a name on this node. It closes with the call.
     ///

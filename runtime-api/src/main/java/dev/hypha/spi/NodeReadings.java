@@ -84,6 +84,13 @@ public interface NodeReadings {
     /// @return the time, or empty if it has none
     Optional<Instant> certificateExpiry();
 
+    /// The measurements of the node's services, such as coordination.
+    ///
+    /// @return none by default
+    default ServiceMetrics services() {
+        return new ServiceMetrics();
+    }
+
     /// The traffic of connections.
     ///
     /// @param connections the number of open ones

@@ -106,6 +106,7 @@ final class CalleeSession implements FrameHandler {
                 }
             }
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
+            case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.CHANNEL_OPEN, FrameType.CHANNEL_DATA, FrameType.CHANNEL_CLOSE -> inlets.onFrame(frame);
             default -> throw new WireException("HYP-WIRE-001 a caller must not send frames of type " + frame.type());
         }
@@ -356,6 +357,7 @@ final class CalleeSession implements FrameHandler {
         closed = true;
         node.events().connectionClosed(connection, false);
         node.gossip().closed(connection);
+        node.services().closed(connection);
         forgetIfOver();
         inlets.onClosed(reason);
         cancelOrphansLater();

@@ -215,6 +215,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 node.peers().changed();
             }
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
+            case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.FACTS -> {
                 callee.reported(FactsFrame.read(frame.body()));
                 node.peers().changed();
@@ -347,6 +348,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         }
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
+        node.services().closed(connection);
         owner.closed(this);
         outlets.onClosed(reason);
         for (SpawnedCall<?> call : calls.all()) {

@@ -74,6 +74,7 @@ final class Departure {
             report = new Drain(node).cutOff();
         }
         cutOff = true;
+        node.services().leave();
         farewell.run();
         closed = true;
         node.peers().close();

@@ -13,6 +13,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -185,6 +186,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         failed(failure);
         if (members != null) {
             members.evictNever();
+            members.releaseLocks(); // an abandoned function still runs
             KeyedOutcomes.failed(members, failure);
         }
     }
@@ -294,6 +296,11 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
                 kin().of(parent),
                 callerIdentities(),
                 checkpoints);
+    }
+
+    @Override
+    public final OptionalLong fencingToken(String lock) {
+        return family().locks(this).token(lock);
     }
 
     // ---- channels

@@ -31,6 +31,17 @@ final class Family {
     private @Nullable List<Runnable> listeners;
     private @Nullable Set<ChannelEnd> channelEnds;
     private volatile @Nullable TaskLog log;
+    private volatile @Nullable TaskLocks locks;
+
+    /// The locks of the call, created on first use.
+    synchronized TaskLocks locks(Execution owner) {
+        @Nullable TaskLocks existing = locks;
+        if (existing == null) {
+            existing = new TaskLocks(owner, ended || owner.hasEnded());
+            locks = existing;
+        }
+        return existing;
+    }
 
     /// The last log lines of the call, created on first use.
     synchronized TaskLog log() {
@@ -178,7 +189,7 @@ final class Family {
         }
     }
 
-    /// Ends the children and the channels, because the parent's function has returned or was abandoned.
+    /// Ends the children, channels and locks, because the parent's function has returned or was abandoned.
     void end() {
         List<ChannelEnd> open;
         synchronized (this) {
@@ -188,6 +199,14 @@ final class Family {
         cancelChildren();
         for (ChannelEnd each : open) {
             each.ownerEnded();
+        }
+        releaseLocks();
+    }
+
+    void releaseLocks() {
+        @Nullable TaskLocks held = locks;
+        if (held != null) {
+            held.end();
         }
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An assembly creates it from a [NodeSpec], calls [#listen], and adds its [#peers]. [NodeParts] contains the objects
 /// that the parts of the node share.
-public final class Node implements DistributedRuntime {
+public final class Node implements DistributedRuntime, NodeServices.Owner {
     private static final long NEWS_PERIOD_MILLIS = 20;
 
     private final NodeSpec spec;
@@ -90,6 +90,7 @@ public final class Node implements DistributedRuntime {
         CalleeSession session = new CalleeSession(parts, connection);
         parts.executions().add(session);
         parts.gossip().opened(connection);
+        parts.services().opened(connection);
         parts.events().connectionOpened(connection, RuntimeEvent.Opening.ACCEPTED, 0);
         if (parts.departure().isDraining()) {
             session.goAway();
@@ -115,6 +116,11 @@ public final class Node implements DistributedRuntime {
     /// @return the exchange
     public Gossip gossip() {
         return parts.gossip();
+    }
+
+    @Override
+    public NodeServices services() {
+        return parts.services();
     }
 
     /// The objects that the parts of the node share.
@@ -342,6 +348,7 @@ public final class Node implements DistributedRuntime {
             listener.close();
         }
         ending.accept(spec.transport());
+        parts.services().stop();
         parts.timers().close();
         parts.dispatcher().nodeClosed();
         whenFreed.run();

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.spi.NodeReadings;
+import dev.hypha.spi.ServiceMetrics;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,11 @@ final class NodeGauges implements NodeReadings {
     @Override
     public Optional<Instant> certificateExpiry() {
         return node.certificateExpiry();
+    }
+
+    @Override
+    public ServiceMetrics services() {
+        return node.services().metrics();
     }
 
     @Override

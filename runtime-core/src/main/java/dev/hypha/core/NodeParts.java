@@ -32,6 +32,7 @@ final class NodeParts {
     private final Evictions evictions;
     private final Guard guard;
     private final Gossip gossip = new Gossip();
+    private final NodeServices services = new NodeServices(this);
     private final TaskHistory history = new TaskHistory();
     private final Dispatcher dispatcher;
     private final Peers peers;
@@ -215,6 +216,10 @@ final class NodeParts {
 
     Gossip gossip() {
         return gossip;
+    }
+
+    NodeServices services() {
+        return services;
     }
 
     Fencing fencing() {

@@ -176,6 +176,7 @@ final class Peer implements AutoCloseable {
                 link = opening;
             }
             node.gossip().opened(opened);
+            node.services().opened(opened);
             return opening;
         }
 

@@ -47,7 +47,7 @@ final class Waiting {
     private static String blockers(Execution execution) {
         int children = execution.kin().childrenTotal();
         return switch (children) {
-            case 0 -> "a channel or another task's calls";
+            case 0 -> "a channel, a lock or another task's calls";
             case 1 ->
                 "a call that it has spawned, "
                         + execution.kin().children().getFirst().id();

@@ -5,6 +5,7 @@ import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.LabelProof;
 import dev.hypha.core.Node;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.NodeServices;
 import dev.hypha.core.NodeSpec;
 import dev.hypha.core.NodeSpec.NodeIdentity;
 import dev.hypha.core.Observation;
@@ -19,6 +20,7 @@ import dev.hypha.transport.Transports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -69,6 +71,12 @@ record LocalCluster(
             nodes.forEach(Node::kill);
             throw e;
         }
+        NodeServices.Environment environment = NodeServices.Environment.local(Map.of(
+                "coordination.algorithm",
+                "single",
+                "coordination.members",
+                nodes.getFirst().id().name()));
+        nodes.forEach(each -> each.services().configure(environment));
         return nodes;
     }
 

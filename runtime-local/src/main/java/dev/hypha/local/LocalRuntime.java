@@ -13,6 +13,7 @@ import dev.hypha.TaskId;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.core.ClosingHook;
 import dev.hypha.core.Node;
+import dev.hypha.core.NodeServices;
 import dev.hypha.core.PreparedNode;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.core.TaskInfo;
@@ -53,7 +54,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The methods of the runtime use the first node; [#node] returns the others. All methods may be called from
 /// any thread.
-public final class LocalRuntime implements DistributedRuntime {
+public final class LocalRuntime implements DistributedRuntime, NodeServices.Owner {
     /// The name of the node if none is described.
     static final NodeId SINGLE = new NodeId("local");
 
@@ -172,6 +173,11 @@ public final class LocalRuntime implements DistributedRuntime {
     @Override
     public List<NodeInfo> nodes() {
         return first.nodes();
+    }
+
+    @Override
+    public NodeServices services() {
+        return first.services();
     }
 
     /// The runtime of one logical node, which spawns calls from that node. It is closed together with this one.

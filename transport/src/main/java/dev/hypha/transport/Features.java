@@ -15,8 +15,11 @@ public final class Features {
     /// An OUTCOME frame contains the classes of the thrown exceptions, and whether another attempt is useful.
     public static final long KINDS = 1 << 3;
 
+    /// The services of nodes exchange MESSAGE frames.
+    public static final long MESSAGES = 1 << 4;
+
     /// All features that this version supports.
-    public static final long ALL = TRACE_CONTEXT | OFFERS | NAMES | KINDS;
+    public static final long ALL = TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES;
 
     private Features() {}
 }

@@ -58,5 +58,8 @@ public final class FrameType {
     /// A packet of the membership protocol, in either direction.
     public static final byte GOSSIP = 48;
 
+    /// A piece of a message between the services of two nodes, in either direction.
+    public static final byte MESSAGE = 49;
+
     private FrameType() {}
 }

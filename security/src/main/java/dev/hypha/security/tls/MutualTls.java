@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Mutual TLS 1.3 on every socket: both ends authenticate with certificates of the cluster's own authorities. Only
 /// these certificates determine the names of nodes.
@@ -177,6 +179,23 @@ public final class MutualTls implements SecurityProvider {
     /// @throws SecurityRefusal if the certificate is not accepted
     public SpiffeId verifyClient(List<X509Certificate> chain) {
         return present().verifier.verify(chain, Usage.CLIENT);
+    }
+
+    /// The current key and certificate, for a connection of another protocol between nodes. Ask again for each
+    /// connection, because they change.
+    ///
+    /// @return a key manager for both ends of a connection
+    public X509ExtendedKeyManager keyManager() {
+        TlsCredentials credentials = present().credentials;
+        return new OwnKey(credentials.key(), credentials.chain());
+    }
+
+    /// The current roots and revocations, for a connection of another protocol between nodes. Ask again for each
+    /// check, because they change.
+    ///
+    /// @return a trust manager with the rules of the node's own handshakes
+    public X509ExtendedTrustManager trustManager() {
+        return HandshakeCheck.trust(present().verifier);
     }
 
     /// The authorities that are trusted now.

@@ -96,6 +96,7 @@ final class WriteQueue {
     private void writeEarlyIfMuch() {
         if (heldForRead && ++held >= HELD_FRAMES_MAX) {
             held = 0;
+            heldForRead = false; // a frame may add another one while it is written
             heldForRead = drain(); // otherwise the pending flush keeps the ownership
         }
     }

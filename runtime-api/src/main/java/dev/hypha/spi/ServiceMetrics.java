@@ -1,0 +1,57 @@
+package dev.hypha.spi;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.DoubleConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/// Passes measurements from the services of a node to the listeners that export metrics. Either side may register
+/// first. Metrics are identified by their names in `docs/observability.md`. Thread safe.
+public final class ServiceMetrics {
+    private final Map<String, Supplier<Map<String, Long>>> sources = new ConcurrentHashMap<>();
+    private final Map<String, DoubleConsumer> histograms = new ConcurrentHashMap<>();
+
+    /// Creates an object without metrics.
+    public ServiceMetrics() {}
+
+    /// Sets the source of a counter or gauge that has one attribute besides the node.
+    ///
+    /// @param metric its name
+    /// @param source returns the current values by the value of the attribute; must not block
+    public void provideEach(String metric, Supplier<Map<String, Long>> source) {
+        sources.put(metric, source);
+    }
+
+    /// Sets the source of a counter or gauge that has one value for the node.
+    ///
+    /// @param metric its name
+    /// @param source returns the current value; must not block
+    public void provide(String metric, LongSupplier source) {
+        provideEach(metric, () -> Map.of("", source.getAsLong()));
+    }
+
+    /// Reads a counter or gauge.
+    ///
+    /// @param metric its name
+    /// @return its values; none if it has no source
+    public Map<String, Long> read(String metric) {
+        return sources.getOrDefault(metric, Map::of).get();
+    }
+
+    /// Adds a receiver for the values of a histogram.
+    ///
+    /// @param metric its name
+    /// @param receiver called by the thread that records
+    public void listen(String metric, DoubleConsumer receiver) {
+        histograms.merge(metric, receiver, DoubleConsumer::andThen);
+    }
+
+    /// Records a value of a histogram.
+    ///
+    /// @param metric its name
+    /// @param value in the metric's unit
+    public void record(String metric, double value) {
+        histograms.getOrDefault(metric, _ -> {}).accept(value);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.hypha.core;
+
+import dev.hypha.NodeId;
+import dev.hypha.transport.PeerInfo;
+
+/// A part of a node that another of Hypha's artifacts provides, such as coordination. It starts with the node if
+/// the configuration has a section of its name, and otherwise on first use. Not for applications.
+public interface NodeService {
+
+    /// Receives a message from the same service on another node. Called on an event loop, so it must not block.
+    ///
+    /// @param from the authenticated sender
+    /// @param message untrusted bytes; empty if the other node reports that it does not have this service
+    default void received(PeerInfo from, byte[] message) {}
+
+    /// Reports that a connection to a node was opened or closed. Messages may have been lost, and the node may
+    /// have restarted. Called on an event loop.
+    ///
+    /// @param peer the node
+    default void connectionsChanged(NodeId peer) {}
+
+    /// Hands over its work. Called after the node has drained, while its connections are still open.
+    void leave();
+
+    /// Releases all resources without notifying other nodes. Called once, also for a node that is killed.
+    void stop();
+
+    /// Creates the service of each node. Listed in `META-INF/services`.
+    interface Provider {
+        /// The name of the service, and of its section in the configuration.
+        ///
+        /// @return such as `coordination`
+        String name();
+
+        /// Starts the service.
+        ///
+        /// @param node its access to the node
+        /// @return the service
+        NodeService start(NodeServices node);
+    }
+}

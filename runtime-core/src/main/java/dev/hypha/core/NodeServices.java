@@ -1,0 +1,234 @@
+package dev.hypha.core;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.Failure;
+import dev.hypha.NodeId;
+import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.security.PlaintextSecurity;
+import dev.hypha.security.SecurityProvider;
+import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.Services;
+import dev.hypha.transport.Connection;
+import dev.hypha.transport.Features;
+import dev.hypha.transport.IncomingFrame;
+import dev.hypha.transport.PeerInfo;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The [NodeService]s of one node, and their access to it. Thread safe. Not for applications.
+public final class NodeServices {
+    private final NodeParts node;
+    private final ServiceMetrics metrics = new ServiceMetrics();
+    private final Map<Connection, MessagePipe> pipes = new ConcurrentHashMap<>();
+    private final Map<NodeId, List<MessagePipe>> pipesByPeer = new ConcurrentHashMap<>();
+    private final Map<Long, NodeService> byId = new ConcurrentHashMap<>();
+
+    /// In the order of their start. A service can use those before it.
+    private final List<NodeService> started = new CopyOnWriteArrayList<>();
+
+    private volatile Environment environment = Environment.local(Map.of());
+    private @Nullable List<NodeService.Provider> providers;
+    private boolean stopped;
+
+    /// A runtime that has services.
+    public interface Owner {
+        /// The services of the runtime's node. Not for applications.
+        ///
+        /// @return the same object on each call
+        NodeServices services();
+    }
+
+    /// What services need to know of the runtime's configuration.
+    ///
+    /// @param settings the checked values by key, such as `coordination.folder`; durations as ISO 8601
+    /// @param security secures the node's connections
+    /// @param listenHost the address at which the node listens
+    /// @param advertisedHost the address at which other nodes reach it
+    public record Environment(
+            Map<String, String> settings, SecurityProvider security, String listenHost, String advertisedHost) {
+
+        /// The environment of a node that is only reached from this machine.
+        ///
+        /// @param settings the checked values by key
+        /// @return plaintext on loopback
+        public static Environment local(Map<String, String> settings) {
+            return new Environment(settings, PlaintextSecurity.loopbackOnly(), "127.0.0.1", "127.0.0.1");
+        }
+    }
+
+    NodeServices(NodeParts node) {
+        this.node = node;
+    }
+
+    /// Returns the services of a runtime.
+    ///
+    /// @param runtime one of Hypha's runtimes
+    /// @return its services
+    public static NodeServices of(DistributedRuntime runtime) {
+        if (runtime instanceof Owner owner) {
+            return owner.services();
+        }
+        throw new IllegalArgumentException("pass the LocalRuntime or ClusterRuntime itself, not a "
+                + runtime.getClass().getName());
+    }
+
+    /// Sets the environment. Must be called before the node has connections.
+    ///
+    /// @param given the environment
+    public void configure(Environment given) {
+        environment = given;
+    }
+
+    /// Returns a service, and starts it if necessary.
+    ///
+    /// @param name its name
+    /// @return the service
+    /// @throws IllegalStateException if its artifact is missing, or the node is closed
+    public NodeService get(String name) {
+        return find(name.hashCode())
+                .orElseThrow(() -> new IllegalStateException(
+                        node.departure().isClosed()
+                                ? "HYP-RUN-001 the runtime of node " + node.id() + " is closed"
+                                : "HYP-CONF-004 the configuration has a section '" + name
+                                        + "', but its artifact is not on the class path; add dev.hypha:" + name));
+    }
+
+    private Optional<NodeService> find(long id) {
+        @Nullable NodeService known = byId.get(id);
+        return known != null ? Optional.of(known) : start(id);
+    }
+
+    private synchronized Optional<NodeService> start(long id) {
+        if (providers == null) {
+            providers = Services.load(NodeService.Provider.class);
+        }
+        for (NodeService.Provider each : providers) {
+            if (each.name().hashCode() == id && !stopped && !byId.containsKey(id)) {
+                NodeService service = each.start(this);
+                started.add(service);
+                byId.put(id, service);
+            }
+        }
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    void leave() {
+        List.copyOf(started).reversed().forEach(NodeService::leave);
+    }
+
+    void stop() {
+        synchronized (this) {
+            stopped = true;
+        }
+        started.reversed().forEach(NodeService::stop);
+    }
+
+    // ---- for services
+
+    /// The runtime of the node.
+    ///
+    /// @return the same one that its calls see
+    public DistributedRuntime runtime() {
+        return node.runtime();
+    }
+
+    /// The settings and the security of the node.
+    ///
+    /// @return the environment
+    public Environment environment() {
+        return environment;
+    }
+
+    /// Where services put their measurements.
+    ///
+    /// @return the node's metrics
+    public ServiceMetrics metrics() {
+        return metrics;
+    }
+
+    /// Asks the node's policy, and counts a denial.
+    ///
+    /// @param permission the permission that is needed
+    /// @param caller who needs it
+    /// @param function the name that the policy's rules match
+    /// @return the message of the denial, or empty if the access is allowed
+    public Optional<String> denial(Permission permission, Identity caller, String function) {
+        return Optional.ofNullable(node.guard().refusal(permission, Callers.of(List.of(), caller), function))
+                .map(Failure::message);
+    }
+
+    /// The connected nodes and clients that can exchange messages, whichever side opened the connection.
+    ///
+    /// @return a snapshot
+    public Map<NodeId, PeerInfo> peers() {
+        Map<NodeId, PeerInfo> peers = new HashMap<>();
+        pipes.keySet().forEach(each -> peers.put(each.peer().hello().node(), each.peer()));
+        return peers;
+    }
+
+    /// Sends a message without waiting. Messages to one node arrive in order, unless a connection closes.
+    ///
+    /// @param service the name of the service that sends and receives it
+    /// @param to the node
+    /// @param message not empty; must not be changed afterwards
+    /// @return false if there is no connection, or too much is queued; true does not guarantee arrival
+    public boolean send(String service, NodeId to, byte[] message) {
+        List<MessagePipe> open = pipesByPeer.getOrDefault(to, List.of());
+        return !open.isEmpty() && open.getFirst().send(service.hashCode(), message);
+    }
+
+    // ---- connections
+
+    void opened(Connection connection) {
+        if ((connection.peer().features() & Features.MESSAGES) != 0) {
+            MessagePipe pipe = new MessagePipe(connection);
+            NodeId peer = connection.peer().hello().node();
+            pipes.put(connection, pipe);
+            pipesByPeer.merge(
+                    peer,
+                    List.of(pipe),
+                    (some, one) -> Stream.concat(some.stream(), one.stream()).toList());
+            started.forEach(each -> each.connectionsChanged(peer));
+        }
+    }
+
+    void closed(Connection connection) {
+        @Nullable MessagePipe pipe = pipes.remove(connection);
+        if (pipe != null) {
+            NodeId peer = connection.peer().hello().node();
+            pipesByPeer.merge(
+                    peer,
+                    List.of(),
+                    (some, _) ->
+                            some.stream().filter(each -> !each.equals(pipe)).toList());
+            pipesByPeer.remove(peer, List.<MessagePipe>of());
+            started.forEach(each -> each.connectionsChanged(peer));
+        }
+    }
+
+    void received(Connection connection, IncomingFrame frame) {
+        @Nullable MessagePipe pipe = pipes.get(connection);
+        if (pipe == null) {
+            throw new WireException("HYP-WIRE-001 a MESSAGE from a peer that has not offered messages");
+        }
+        byte @Nullable [] message = pipe.assemble(frame);
+        if (message == null) {
+            return;
+        }
+        Optional<NodeService> service = find(frame.id());
+        if (service.isPresent()) {
+            service.get().received(connection.peer(), message);
+        } else if (message.length > 0) {
+            pipe.send(frame.id(), new byte[0]);
+        }
+    }
+}
