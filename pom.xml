@@ -38,8 +38,10 @@
     <module>fuzz</module>
     <module>runtime-local</module>
     <module>runtime-cluster</module>
+    <module>coordination</module>
     <module>observability</module>
     <module>testkit-cluster</module>
+    <module>integrations/coordination-ratis</module>
     <module>integrations/observability-prometheus</module>
     <module>integrations/observability-sdk</module>
     <module>integrations/observability-micrometer</module>
@@ -97,6 +99,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>

@@ -48,6 +48,11 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>coordination</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

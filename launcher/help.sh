@@ -17,8 +17,13 @@ Usage: ./hypha COMMAND [ARGUMENTS]
   cert          check a node's own certificate, fetch it with a token, renew it
   policy        say who may do what: print a first policy, check one, test calls against it
   job           run graph jobs on a cluster: submit, list, status, logs, pause, resume, cancel, workers, master
+  coordination  show the consensus groups of a cluster, compare their replicas, retire a member
+  lock          list the locks of a cluster, and who waits for them
+  register      read, write, list and watch registers
+  topic         print the events of a topic
   bench         run the benchmarks (JMH)
   soak          disturb a cluster under load in rounds, and check after each that no call is unaccounted for
+  trial         run the fault scenarios of coordination at full length, on real processes
   simulate      test the membership of a thousand simulated nodes with joins, losses, crashes and a partition
   lab           like soak, with real network faults in network namespaces (Linux, root)
   install       put Hypha into the local Maven repository, for projects of your own
@@ -122,6 +127,7 @@ samples, and those of JARS (separated as in a Java class path; this option must 
   --policy FILE       the rules of who may do what on the node; with certificates and no policy, everything is denied
   --resource NAME=AMOUNT  a resource that calls can hold while they run, such as gpu=2; repeat for more
   --setting NAME=VALUE  what a NodeSetup in JARS asks for; repeat for more
+  --coordination KEY=VALUE  a setting of coordination, such as algorithm=raft; repeat for more
   --key-passphrase-file FILE  a file with the passphrase of the key, if it has one
   --insecure          allow plaintext beyond this machine: anyone who reaches the port can run anything
 
@@ -201,6 +207,72 @@ continues without the command that submitted it: ls, status and logs show it. JO
 END
 }
 
+usage_coordination() {
+    cat <<'END'
+Usage: ./hypha coordination COMMAND --peer ENDPOINT [-o json] [OPTIONS]
+
+Shows and manages the consensus groups of a cluster. docs/coordination.md explains them.
+
+  status          show leaders, members, lag, sizes of logs and digests; exit with 1 if something needs attention
+  check           compare the replicas now; one that differs from the majority reloads
+  retire NODE     move all groups away from a member, so that it can be switched off for good
+
+./hypha coordination COMMAND --help shows the options.
+END
+}
+
+usage_lock() {
+    cat <<'END'
+Usage: ./hypha lock ls --peer ENDPOINT [-o json] [OPTIONS]
+
+Lists the locks that are taken, with their tokens, their holders, and who waits for them.
+END
+}
+
+usage_register() {
+    cat <<'END'
+Usage: ./hypha register COMMAND --peer ENDPOINT [-o json] [OPTIONS]
+
+Reads, writes and watches the registers of a cluster. Values are JSON.
+
+  get SPACE/KEY         print a value
+  put SPACE/KEY VALUE   write one; with --if-revision N only if it has not changed
+  delete SPACE/KEY      delete one
+  ls SPACE[/PREFIX]     list keys, revisions and values
+  watch SPACE[/PREFIX]  print the values, and then each change
+
+./hypha register COMMAND --help shows the options.
+END
+}
+
+usage_topic() {
+    cat <<'END'
+Usage: ./hypha topic tail TOPIC --peer ENDPOINT [--count N] [-o json] [OPTIONS]
+
+Prints each new event of a topic, until Ctrl-C. It takes no event away from the subscribers.
+END
+}
+
+usage_trial() {
+    cat <<'END'
+Usage: ./hypha trial [--seed N] [SCENARIO]
+
+Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
+if one fails. The build runs short forms of them. All together take about an hour, on a machine that does nothing else.
+
+  --seed N        decides the random faults and operations (default 1)
+
+  linearizable    five minutes of reads and writes under SIGSTOP and SIGKILL, by ReadIndex and by lease
+  pausedHolder    100 holders are paused beyond their TTL (25 minutes)
+  killedHolder, heldLock, noQuorum, increments, stoppedSubscriber
+                  further faults of processes
+  coldStart, wipedVoter, fullDisk, logStaysBounded, sleepingFollower, followerWithout, watchBehind, diverged
+                  faults of disks and replicas
+  manyGroups, membersComeAndGo, keysAndAuthority, revokedNode
+                  groups, members and certificates
+END
+}
+
 usage_task() {
     cat <<'END'
 Usage: ./hypha task COMMAND --peer ENDPOINT [OPTIONS]
@@ -237,7 +309,7 @@ END
 usage_bench() {
     cat <<'END'
 Usage: ./hypha bench [NAME] [JMH ARGUMENTS]
-       ./hypha bench fan-out | observation
+       ./hypha bench fan-out | observation | coordination
        ./hypha bench graph-checkpoints [DIRECTORY [SCALE...]]
        ./hypha bench graph-processes DIRECTORY GRAPH...
 
@@ -253,6 +325,8 @@ peer or a limit in the same run, because only such ratios hold beyond this machi
   log-context the cost of the logging context (MDC) for a call within one JVM, against a library without an MDC
   observation throughput with metrics and traces, against none, in turn; no JMH, takes no arguments
   fan-out     a million calls at once, against the virtual-thread executor; no JMH, takes no arguments
+  coordination
+              registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls; no JMH
   graph-checkpoints
               a graph job with checkpoints on a disk, against the same without, in turn; no JMH
   graph-processes

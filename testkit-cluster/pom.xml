@@ -68,6 +68,11 @@
       <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>coordination</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

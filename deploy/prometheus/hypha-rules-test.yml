@@ -311,3 +311,135 @@ tests:
             exp_annotations:
               summary: "s has 96.97% of its heap in use after garbage collections"
               description: "Raise -Xmx, lower concurrency, or look for a leak."
+
+  - name: HyphaNoLeader fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_leader_known{hypha_node_name="a"}'
+        values: "0x20"
+      - series: 'hypha_coordination_leader_known{hypha_node_name="b"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaNoLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, hypha_node_name: a}
+            exp_annotations:
+              summary: "Node a knows no leader of a consensus group"
+              description: "Locks and registers need a majority. 'hypha coordination status' shows who is missing."
+
+  - name: HyphaFrequentElections fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_elections_total{hypha_node_name="a"}'
+        values: "0+1x20"
+      - series: 'hypha_coordination_elections_total{hypha_node_name="b"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaFrequentElections
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "Node a sees frequent elections"
+              description: "Look for pauses, slow disks or lost packets, or raise coordination.election-timeout."
+
+  - name: HyphaSlowCommits fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_commit_duration_seconds_sum{hypha_node_name="a"}'
+        values: "0+50x20"
+      - series: 'hypha_coordination_commit_duration_seconds_sum{hypha_node_name="b"}'
+        values: "0+1x20"
+      - series: 'hypha_coordination_commit_duration_seconds_count{hypha_node_name="a"}'
+        values: "0+100x20"
+      - series: 'hypha_coordination_commit_duration_seconds_count{hypha_node_name="b"}'
+        values: "0+100x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaSlowCommits
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "Commits on node a take more than 250 ms"
+              description: "Check the disks of coordination.folder, and the network between the members."
+
+  - name: HyphaReplicaLags fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_lag{hypha_node_name="a"}'
+        values: "5000x20"
+      - series: 'hypha_coordination_lag{hypha_node_name="b"}'
+        values: "3x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaReplicaLags
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "A replica on node a is far behind"
+              description: "Check its disk, and that the leader can reach its coordination.listen."
+
+  - name: HyphaLogLarge fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_log_size_bytes{hypha_node_name="a"}'
+        values: "600000000x20"
+      - series: 'hypha_coordination_log_size_bytes{hypha_node_name="b"}'
+        values: "20000000x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaLogLarge
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "A consensus group takes more than 500 MB on node a"
+              description: "Its snapshots fail, or its registers hold too much. See the log of the node."
+
+  - name: HyphaReplicasUnchecked fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_checks_failing{hypha_node_name="a"}'
+        values: "1x20"
+      - series: 'hypha_coordination_checks_failing{hypha_node_name="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaReplicasUnchecked
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "Node a cannot confirm that its replicas agree"
+              description: "'hypha coordination check' names the replica."
+
+  - name: HyphaReplicaWithdrew fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_withdrawals_total{hypha_node_name="a"}'
+        values: "0 0 1x20"
+      - series: 'hypha_coordination_withdrawals_total{hypha_node_name="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaReplicaWithdrew
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "A replica on node a was wrong, and reloads"
+              description: "It heals by itself. Check the memory and the disk of the machine."
+
+  - name: HyphaLocksLost fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_locks_lost_total{hypha_node_name="a"}'
+        values: "0 0 0 2x20"
+      - series: 'hypha_coordination_locks_lost_total{hypha_node_name="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaLocksLost
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "Node a has lost locks"
+              description: "It paused or had no quorum for longer than their TTL. Its log names them."

@@ -225,3 +225,74 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its heap in use after garbage collections"
           description: "Raise -Xmx, lower concurrency, or look for a leak."
+
+  - name: hypha-coordination
+    rules:
+      - alert: HyphaNoLeader
+        expr: min by (hypha_node_name) (hypha_coordination_leader_known) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} knows no leader of a consensus group"
+          description: "Locks and registers need a majority. 'hypha coordination status' shows who is missing."
+
+      - alert: HyphaFrequentElections
+        expr: max by (hypha_node_name) (increase(hypha_coordination_elections_total[15m])) > 5
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} sees frequent elections"
+          description: "Look for pauses, slow disks or lost packets, or raise coordination.election-timeout."
+
+      - alert: HyphaSlowCommits
+        expr: rate(hypha_coordination_commit_duration_seconds_sum[5m]) / rate(hypha_coordination_commit_duration_seconds_count[5m]) > 0.25
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Commits on node {{ $labels.hypha_node_name }} take more than 250 ms"
+          description: "Check the disks of coordination.folder, and the network between the members."
+
+      - alert: HyphaReplicaLags
+        expr: max by (hypha_node_name) (hypha_coordination_lag) > 1000
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica on node {{ $labels.hypha_node_name }} is far behind"
+          description: "Check its disk, and that the leader can reach its coordination.listen."
+
+      - alert: HyphaLogLarge
+        expr: max by (hypha_node_name) (hypha_coordination_log_size_bytes) > 500e6
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A consensus group takes more than 500 MB on node {{ $labels.hypha_node_name }}"
+          description: "Its snapshots fail, or its registers hold too much. See the log of the node."
+
+      - alert: HyphaReplicasUnchecked
+        expr: hypha_coordination_checks_failing > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} cannot confirm that its replicas agree"
+          description: "'hypha coordination check' names the replica."
+
+      - alert: HyphaReplicaWithdrew
+        expr: increase(hypha_coordination_withdrawals_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A replica on node {{ $labels.hypha_node_name }} was wrong, and reloads"
+          description: "It heals by itself. Check the memory and the disk of the machine."
+
+      - alert: HyphaLocksLost
+        expr: increase(hypha_coordination_locks_lost_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} has lost locks"
+          description: "It paused or had no quorum for longer than their TTL. Its log names them."

@@ -50,5 +50,10 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>coordination</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -65,6 +65,7 @@ const scenarios = {
       task: [() => page.getByRole("table", { name: "Shop.checkout" }).getByText("order-1").click(), "Deepest running child"],
       nodes: [() => open("Nodes"), "Clients:"],
       jobs: [() => open("Jobs"), "Submit a job"],
+      coordination: [() => open("Coordination"), "shop/<b>stock</b>"],
       dev: [() => open("Dev cluster"), "Kill worker-1"],
     };
     for (const [colorScheme, width] of [["light", 1280], ["dark", 375]]) {

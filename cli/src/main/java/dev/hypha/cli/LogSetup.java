@@ -104,6 +104,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         root.detachAndStopAllAppenders();
         root.addAppender(console);
         root.setLevel(level);
+        // Ratis logs each setting and each failed heartbeat. Coordination reports what needs attention itself.
+        context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
         keepLinesOfTasks(context);
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import dev.hypha.coordination.CoordinationException;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobWish;
 import dev.hypha.security.SecurityRefusal;
@@ -37,6 +38,10 @@ public final class Main {
                 .add("cert", more -> certificate(surroundings, more))
                 .add("policy", more -> policy(surroundings, more))
                 .add("job", more -> job(surroundings, more))
+                .add("coordination", more -> CoordinationCommands.coordination(surroundings, more))
+                .add("lock", more -> CoordinationCommands.lock(surroundings, more))
+                .add("register", more -> CoordinationCommands.register(surroundings, more))
+                .add("topic", more -> CoordinationCommands.topic(surroundings, more))
                 .add("node", more -> NodeCommands.all(surroundings, more))
                 .add("task", more -> task(surroundings, more))
                 .add(
@@ -62,7 +67,9 @@ public final class Main {
             return CommandLine.ExitCode.USAGE;
         });
         return all.setExecutionExceptionHandler((failure, command, _) -> {
-            if (failure instanceof SecurityRefusal || failure instanceof GraphException) {
+            if (failure instanceof SecurityRefusal
+                    || failure instanceof GraphException
+                    || failure instanceof CoordinationException) {
                 command.getErr().println("hypha: " + failure.getMessage());
                 return FAILED;
             }

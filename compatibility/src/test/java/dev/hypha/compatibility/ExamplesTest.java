@@ -38,6 +38,7 @@ class ExamplesTest {
                                     "dev.hypha.checkpoint",
                                     "dev.hypha.cluster",
                                     "dev.hypha.codec",
+                                    "dev.hypha.coordination",
                                     "dev.hypha.core",
                                     "dev.hypha.discovery",
                                     "dev.hypha.graph",

@@ -29,6 +29,10 @@ public final class HyphaAttributes {
     /// The kind of a change in the cluster: `joined`, `restarted`, `forgotten`, `duplicate`, or the new state of
     /// a node.
     public static final AttributeKey<String> CHANGE = AttributeKey.stringKey("hypha.membership.change");
+    /// The number of a consensus group.
+    public static final AttributeKey<String> GROUP = AttributeKey.stringKey("hypha.group");
+    /// What became of an event: `delivered` or `dropped`.
+    public static final AttributeKey<String> DELIVERY = AttributeKey.stringKey("hypha.delivery");
 
     /// The value that replaces all values of an attribute beyond its limit.
     public static final String OTHER = "_other";

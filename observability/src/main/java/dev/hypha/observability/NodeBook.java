@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +155,24 @@ final class NodeBook {
     }
 
     // ---- reading
+
+    /// Records into a histogram, whose series only appears with its first value.
+    DoubleConsumer recorder(MetricsProvider.Histogram histogram) {
+        Map<Attributes, MetricsProvider.Recorder> created = new ConcurrentHashMap<>();
+        return value -> created.computeIfAbsent(attributes, histogram::with).record(value);
+    }
+
+    void readService(Metric metric, MetricsProvider.Values values) {
+        @Nullable NodeReadings now = readings;
+        if (now != null) {
+            AttributeKey<String> key =
+                    AttributeKey.stringKey(metric.attributes().getLast().getKey());
+            now.services()
+                    .read(metric.name())
+                    .forEach((label, value) ->
+                            values.add(value.doubleValue(), label.isEmpty() ? attributes : with(key, label)));
+        }
+    }
 
     void readCheckpoints(MetricsProvider.Values values) {
         values.add(checkpoints.sum(), attributes);

@@ -12,6 +12,7 @@ import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
 import io.opentelemetry.api.common.AttributeKey;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +44,7 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
     private final int functionsMax;
     private final InstantSource clock;
     private final NodeBook.Histograms histograms;
+    private final Map<String, MetricsProvider.Histogram> serviceHistograms = new HashMap<>();
     private final Map<NodeId, NodeBook> nodes = new ConcurrentHashMap<>();
     /// A cache of books, indexed by the hash codes of node and function. It saves most calls the search in two maps.
     /// Threads may overwrite each other's entries.
@@ -62,6 +64,7 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
         registerCalls();
         registerNode();
         registerTransport();
+        HyphaMetrics.OF_SERVICES.forEach(this::registerOfService);
     }
 
     /// Creates a listener that reports to a provider.
@@ -117,6 +120,14 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
                 HyphaMetrics.PEERS_REFUSED,
                 HyphaAttributes.ERROR_TYPE,
                 it -> it.transport().refusals());
+    }
+
+    private void registerOfService(Metric metric) {
+        if (metric.kind() == Metric.Kind.HISTOGRAM) {
+            serviceHistograms.put(metric.name(), provider.histogram(metric));
+        } else {
+            register(metric, (node, values) -> node.readService(metric, values));
+        }
     }
 
     private void registerTransport() {
@@ -178,6 +189,8 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
     @Override
     public void nodeStarted(NodeReadings node) {
         book(node.node()).readings(node);
+        serviceHistograms.forEach((name, histogram) ->
+                node.services().listen(name, book(node.node()).recorder(histogram)));
     }
 
     @Override

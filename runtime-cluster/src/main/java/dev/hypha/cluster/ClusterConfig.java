@@ -176,7 +176,15 @@ public record ClusterConfig(
         Map<String, String> forListeners() {
             Map<String, String> forListeners = new HashMap<>(settings);
             forListeners.keySet().removeIf(key -> OF_THE_PROGRAM.contains(key) || key.startsWith(SETTINGS));
+            forListeners.keySet().removeAll(forServices().keySet());
             return forListeners;
+        }
+
+        /// Returns the settings of the node's services.
+        Map<String, String> forServices() {
+            Map<String, String> forServices = new HashMap<>(settings);
+            forServices.keySet().removeIf(key -> !key.startsWith(CoordinationReader.PREFIX));
+            return forServices;
         }
     }
 

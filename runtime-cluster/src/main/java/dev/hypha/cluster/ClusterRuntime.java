@@ -16,6 +16,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.ClosingHook;
 import dev.hypha.core.Inspection;
 import dev.hypha.core.Node;
+import dev.hypha.core.NodeServices;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.core.TaskInfo;
 import dev.hypha.security.Identity;
@@ -62,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each node sends calls over connections that it opens itself, to the nodes of its list. If it cannot reach a node,
 /// it tries again, with increasing pauses. All methods may be called from any thread.
-public final class ClusterRuntime implements DistributedRuntime {
+public final class ClusterRuntime implements DistributedRuntime, NodeServices.Owner {
     /// The most time for sending the outcome of the call that drained the node.
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(5);
 
@@ -148,6 +149,11 @@ public final class ClusterRuntime implements DistributedRuntime {
     @Override
     public List<NodeInfo> nodes() {
         return node.nodes();
+    }
+
+    @Override
+    public NodeServices services() {
+        return node.services();
     }
 
     /// The name of the cluster, which may come from the certificate.

@@ -371,6 +371,18 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Sets the section `coordination` of the configuration, which `docs/coordination.md` describes.
+    ///
+    /// @param values for example `algorithm` to `raft`; they replace the whole section
+    /// @return this
+    /// @throws ConfigException if keys are unknown, or values are invalid or contradict each other
+    public ClusterRuntimeBuilder coordination(Map<String, String> values) {
+        Map<String, String> checked = CoordinationReader.read(values);
+        settings.services.keySet().removeIf(key -> key.startsWith(CoordinationReader.PREFIX));
+        settings.services.putAll(checked);
+        return this;
+    }
+
     /// Adds a listener for the node's events, in addition to those that providers on the class path create.
     ///
     /// @param listener for example one that counts; several are called in the order of registration

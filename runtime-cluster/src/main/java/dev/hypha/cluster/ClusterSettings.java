@@ -24,6 +24,7 @@ import dev.hypha.transport.Transports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,6 +82,7 @@ final class ClusterSettings {
 
     final List<RuntimeListener> listeners = new ArrayList<>();
     Map<String, String> observation = Map.of();
+    final Map<String, String> services = new HashMap<>();
     Function<SecurityProvider, Transport> transport = provider -> Transports.open(TransportOptions.DEFAULTS, provider);
 
     void cluster(String name) {
@@ -146,6 +148,7 @@ final class ClusterSettings {
                 .store()
                 .ifPresent(kind -> checkpoints(kind, config.checkpoints().options()));
         observation = Map.copyOf(config.observation().forListeners());
+        services.putAll(config.observation().forServices());
         connectTimeout(network.connectTimeout());
         options = config.options();
     }
@@ -164,6 +167,13 @@ final class ClusterSettings {
         if (!client && listen == null) {
             throw contradiction("a node that runs calls must listen, for example at tcp://127.0.0.1:7101; or make it a"
                     + " client, which only spawns");
+        }
+        if ("single".equals(services.get(ConfigKey.COORDINATION_ALGORITHM.text()))
+                && !services.containsKey(ConfigKey.COORDINATION_MEMBERS.text())
+                && !client
+                && !(peers.isEmpty() && discovery.isEmpty())) {
+            throw contradiction("coordination.algorithm is single, but the node has peers, and each would have locks"
+                    + " of its own; name one node in coordination.members, or use raft");
         }
         if (security != null && insecure) {
             throw contradiction("insecure allows plaintext, but a certificate is configured; remove one of them");

@@ -6,6 +6,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.Catalogues;
 import dev.hypha.core.Node;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.NodeServices;
 import dev.hypha.core.NodeSpec;
 import dev.hypha.core.NodeSpec.NodeIdentity;
 import dev.hypha.core.Observation;
@@ -137,7 +138,7 @@ record ClusterStart(
                                     settings.checkpoints,
                                     listeners,
                                     settings.options)
-                            .start());
+                            .start(Map.copyOf(settings.services)));
         } catch (RuntimeException e) {
             prepared.close();
             throw e;
@@ -148,7 +149,7 @@ record ClusterStart(
         return runtime;
     }
 
-    private ClusterRuntime start() {
+    private ClusterRuntime start(Map<String, String> services) {
         SecurityProvider security = wires.security();
         checkPeers(security);
         Operations operations = new Operations();
@@ -185,6 +186,7 @@ record ClusterStart(
         });
         @Nullable ClusterControl control = null;
         try {
+            startServices(node, services);
             @Nullable Endpoint endpoint = wires.listen() == null ? null : node.listen(wires.listen());
             control = new ClusterControl(
                     node,
@@ -216,6 +218,23 @@ record ClusterStart(
             }
             throw e;
         }
+    }
+
+    /// Starts the services that are configured. Those of a client start on first use.
+    private void startServices(Node node, Map<String, String> settings) {
+        @Nullable Endpoint listen = settings.isEmpty() ? null : wires.listen();
+        @Nullable Endpoint advertised = listen == null ? null : Advertised.of(wires.advertise(), listen);
+        node.services()
+                .configure(new NodeServices.Environment(settings, wires.security(), host(listen), host(advertised)));
+        if (identity.runsCalls()) {
+            settings.keySet().stream()
+                    .map(key -> key.substring(0, key.indexOf('.')))
+                    .forEach(node.services()::get);
+        }
+    }
+
+    private static String host(@Nullable Endpoint endpoint) {
+        return endpoint instanceof Endpoint.Tcp tcp ? tcp.host() : "127.0.0.1";
     }
 
     private Member self(@Nullable Endpoint bound, long startedAtMillis) {

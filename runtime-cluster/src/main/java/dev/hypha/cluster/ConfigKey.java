@@ -43,6 +43,20 @@ enum ConfigKey {
     CHECKPOINT_TRUST_FILE("checkpoint.trust-file", ""),
     CHECKPOINT_TIMEOUT("checkpoint.timeout", ""),
     CHECKPOINT_NAMESPACE("checkpoint.namespace", ""),
+    COORDINATION_ALGORITHM("coordination.algorithm", "none"),
+    COORDINATION_MEMBERS("coordination.members", ""),
+    COORDINATION_EXPECT("coordination.expect", ""),
+    COORDINATION_FOLDER("coordination.folder", ""),
+    COORDINATION_LISTEN("coordination.listen", ""),
+    COORDINATION_ADVERTISE("coordination.advertise", ""),
+    COORDINATION_GROUPS("coordination.groups", "1"),
+    COORDINATION_REPLICAS("coordination.replicas", "3"),
+    COORDINATION_PROPOSAL_TIMEOUT("coordination.proposal-timeout", "10s"),
+    COORDINATION_ELECTION_TIMEOUT("coordination.election-timeout", "1s"),
+    COORDINATION_BATCH_SIZE("coordination.batch-size", "256"),
+    COORDINATION_SNAPSHOT_BYTES("coordination.snapshot-bytes", "16000000"),
+    COORDINATION_CHECK_PERIOD("coordination.check-period", "60s"),
+    COORDINATION_REPLACE_AFTER("coordination.replace-after", "300s"),
     METRICS_LISTEN("metrics.listen", "off"),
     OTEL("otel", "global"),
     LOCAL_NODES("local.nodes", "1"),
@@ -93,7 +107,7 @@ enum ConfigKey {
 
     /// Whether several values may be given.
     boolean isList() {
-        return this == PEERS || this == DISCOVERY || this == TAINTS || isMap();
+        return this == PEERS || this == DISCOVERY || this == TAINTS || this == COORDINATION_MEMBERS || isMap();
     }
 
     /// Whether its values have names, which follow the key: `labels.zone`.

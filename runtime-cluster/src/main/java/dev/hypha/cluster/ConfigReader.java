@@ -39,7 +39,7 @@ final class ConfigReader {
 
     private final Settings settings;
 
-    private ConfigReader(Settings settings) {
+    ConfigReader(Settings settings) {
         this.settings = settings;
     }
 
@@ -120,7 +120,7 @@ final class ConfigReader {
     }
 
     /// Accepts a slash at the end, which copied addresses may have, and any letter case before the colon.
-    private static Endpoint endpoint(String text) {
+    static Endpoint endpoint(String text) {
         String scheme = lowerCaseScheme(text);
         return Endpoint.parse(
                 scheme.startsWith("tcp:") && scheme.endsWith("/") ? scheme.substring(0, scheme.length() - 1) : scheme);
@@ -180,6 +180,7 @@ final class ConfigReader {
         }
         settings.named(ConfigKey.SETTINGS)
                 .forEach((name, setting) -> said.put(Observing.SETTINGS + name, setting.single()));
+        said.putAll(CoordinationReader.read(settings));
         return new Observing(said);
     }
 
@@ -251,7 +252,7 @@ final class ConfigReader {
         });
     }
 
-    private int number(ConfigKey key, int min, int max) {
+    int number(ConfigKey key, int min, int max) {
         return value(key, "a whole number from " + min + " to " + max, text -> {
             int number = Integer.parseInt(text.replace("_", ""));
             if (number < min || number > max) {
@@ -302,7 +303,7 @@ final class ConfigReader {
                 : parse(setting, setting.single().strip(), allowed, parser);
     }
 
-    private <T> List<T> list(ConfigKey key, String allowed, Function<String, T> parser) {
+    <T> List<T> list(ConfigKey key, String allowed, Function<String, T> parser) {
         @Nullable Setting setting = settings.get(key);
         return setting == null
                 ? List.of()

@@ -116,6 +116,12 @@ public final class NodeCommand implements Callable<Integer> {
     private Map<String, String> setupSettings = new LinkedHashMap<>();
 
     @Option(
+            names = "--coordination",
+            paramLabel = "KEY=VALUE",
+            description = "A setting of the section coordination, such as algorithm=raft; repeat for more.")
+    private Map<String, String> coordination = new LinkedHashMap<>();
+
+    @Option(
             names = "--insecure",
             description = "Allow plaintext beyond loopback: anyone who reaches the port can run any function.")
     private boolean insecure;
@@ -247,6 +253,8 @@ public final class NodeCommand implements Callable<Integer> {
                 settings.put(ConfigKey.RESOURCES.text() + "." + key, List.of(Typed.clean(value)), "--resource"));
         setupSettings.forEach((key, value) ->
                 settings.put(ConfigKey.SETTINGS.text() + "." + key, List.of(Typed.clean(value)), "--setting"));
+        coordination.forEach((key, value) ->
+                settings.put(CoordinationReader.PREFIX + key, List.of(Typed.clean(value)), "--coordination " + key));
         if (insecure) {
             settings.put(ConfigKey.INSECURE.text(), List.of("true"), "--insecure");
         }

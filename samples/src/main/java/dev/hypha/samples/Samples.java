@@ -17,6 +17,7 @@ public final class Samples {
             new Sample("failures", "every kind of failure, provoked and handled by a switch", Failures::main),
             new Sample(
                     "billing", "an application: files, prices, failures, upgrades (see --help)", BillingSample::main),
+            new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),
             new Sample("quickstart", "word count on three worker processes, as ./hypha quickstart", Quickstart::main));
 
     private Samples() {}

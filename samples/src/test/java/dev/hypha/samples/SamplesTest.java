@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.samples.workers.Program;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -38,6 +39,17 @@ class SamplesTest {
     @Test
     void helloGreets() throws Exception {
         assertEquals("Hello, world! This is node local.\n", printedBy("hello"));
+    }
+
+    @Test
+    @Timeout(300)
+    void locksLosesNoUpdate() throws Exception {
+        Process sample = new ProcessBuilder(Program.of(Samples.class).command("locks"))
+                .redirectErrorStream(true)
+                .start();
+        String printed = sample.inputReader().readAllAsString();
+        assertEquals(0, sample.waitFor(), printed);
+        assertTrue(printed.contains("is paused") && printed.contains("expected 60, reached 60"), printed);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.hypha.samples.dev;
 
 import dev.hypha.console.spi.ApiException;
+import dev.hypha.samples.workers.Folders;
 import dev.hypha.samples.workers.WorkerProcess;
 import dev.hypha.samples.workers.Workers;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class DevCluster {
     synchronized void kill(String name) throws InterruptedException {
         named(name).killAndWait();
         if (processes().stream().noneMatch(WorkerProcess::isAlive)) {
-            DevNode.delete(folder); // no worker is left to do this if this process is killed too
+            Folders.delete(folder); // no worker is left to do this if this process is killed too
         }
     }
 
@@ -66,6 +67,6 @@ final class DevCluster {
     private void end() {
         processes().forEach(WorkerProcess::kill);
         workers.close();
-        DevNode.delete(folder);
+        Folders.delete(folder);
     }
 }

@@ -11,6 +11,9 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Hold;
+import dev.hypha.coordination.Subscription;
 import dev.hypha.core.NodeOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +103,12 @@ class BrowserTest {
     @Test
     void allScreensWorkBehindAProxyInBothColoursAndOnAPhone() throws Exception {
         spawnShop();
-        run("everywhere");
+        Coordination coordination = Coordination.of(client);
+        Duration minute = Duration.ofMinutes(1);
+        try (Hold _ = coordination.lock("shop/<b>stock</b>", minute, minute);
+                Subscription _ = coordination.stand("shop/<b>stock</b>", minute, _ -> {})) {
+            run("everywhere");
+        }
     }
 
     @Test

@@ -84,6 +84,8 @@ class RestTest {
         exampleOfTheManual();
         tasks();
         jobs();
+        curl.await("/coordination", it -> it.at("/groups/0/leader").asText().equals("worker-1"));
+        assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
         nodes();
 
         assertEquals(curl.described(), curl.used());

@@ -1,6 +1,7 @@
 package dev.hypha.testkit.cluster;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.coordination.Coordination;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -75,6 +76,7 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
         Class<?> type = parameter.getParameter().getType();
         return type == DistributedRuntime.class
                 || type == Faults.class
+                || type == Coordination.class
                 || type == TestCluster.class
                 || isListOfRuntimes(parameter.getParameter().getParameterizedType());
     }
@@ -102,9 +104,10 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
         if (type == List.class) {
             return cluster.runtimes();
         }
-        return parameter
+        DistributedRuntime runtime = parameter
                 .findAnnotation(OnNode.class)
                 .map(node -> cluster.runtime(node.value()))
                 .orElseGet(cluster::client);
+        return type == Coordination.class ? Coordination.of(runtime) : runtime;
     }
 }

@@ -81,6 +81,8 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
 
     private void startNode(String name) {
         ClusterRuntimeBuilder builder = ClusterRuntime.builder().cluster("test").membership(FaultyNetwork.TIMES);
+        // The client keeps the locks and registers in its memory, because no fault kills it.
+        builder.coordination(Map.of("algorithm", "single", "members", CLIENT));
         setup.configure(name, builder);
         builder.node(name).transport(network.transport(name));
         if (name.equals(CLIENT)) {

@@ -34,6 +34,7 @@ public final class AllParts implements ConsolePart {
         AllParts all = new AllParts(runtime);
         try {
             providers.forEach(provider -> all.libraries.add(provider.open(runtime, all.events)));
+            all.libraries.add(new CoordinationPart(runtime));
             all.libraries.forEach(part -> part.page().ifPresent(all.pages::add));
             return all;
         } catch (RuntimeException e) {

@@ -2,7 +2,7 @@ package dev.hypha.jobs.internal;
 
 /// Decides which of several masters leads. A term is a number that grows; decisions of a master with an older term
 /// are invalid.
-interface Leadership {
+interface Leadership extends AutoCloseable {
     /// Begins a term that is larger than all previous ones.
     ///
     /// @return the term
@@ -13,4 +13,8 @@ interface Leadership {
     /// @param term the term
     /// @return false if another master leads
     boolean holds(long term);
+
+    /// Lets another master lead.
+    @Override
+    default void close() {}
 }

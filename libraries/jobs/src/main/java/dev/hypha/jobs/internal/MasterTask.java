@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +42,13 @@ public final class MasterTask {
     private final Set<NodeId> seen = new HashSet<>();
     private boolean outdone;
 
-    private MasterTask(TaskContext task, JobKind kind, StoreSettings settings, CheckpointStore store) {
+    private MasterTask(
+            TaskContext task, JobKind kind, StoreSettings settings, CheckpointStore store, Leadership leadership) {
         this.node = task.node();
         this.runtime = task.runtime();
         this.kind = kind;
         this.settings = settings;
-        this.records = new MasterRecords(store, settings, kind, new StoreLeadership(store, clock));
+        this.records = new MasterRecords(store, settings, kind, leadership);
         this.master = new Master(records.all(), clock.instant());
     }
 
@@ -60,10 +62,17 @@ public final class MasterTask {
             return;
         }
         try (CheckpointStore store = settings.open()) {
-            MasterTask started = new MasterTask(task, kind, settings, store);
-            here.enter(started);
-            LOG.info("node {} leads jobs, term {}", task.node(), started.records.term());
-            started.run();
+            Optional<Leadership> elected =
+                    ElectedLeadership.seek(task.runtime(), new StoreLeadership(store, InstantSource.system()));
+            if (elected.isEmpty()) {
+                return;
+            }
+            try (Leadership leadership = elected.get()) {
+                MasterTask started = new MasterTask(task, kind, settings, store, leadership);
+                here.enter(started);
+                LOG.info("node {} leads jobs, term {}", task.node(), started.records.term());
+                started.run();
+            }
         } finally {
             here.endLeading();
             LOG.info("node {} does not lead jobs any more", task.node());

@@ -1,0 +1,171 @@
+package dev.hypha.bench;
+
+import dev.hypha.Placement;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.EventBus;
+import dev.hypha.coordination.Reads;
+import dev.hypha.coordination.Registers;
+import dev.hypha.coordination.Subscription;
+import dev.hypha.coordination.Topic;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.transport.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.apache.ratis.util.FileUtils;
+
+/// Compares coordination with bare Ratis, etcd and one-way calls. Hypha and Ratis each have three servers and a
+/// client in this JVM, connected over loopback, with their logs in the temporary folder.
+public final class CoordinationSpeed {
+    private static final String VALUE = "v".repeat(32);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Semaphore ARRIVED = new Semaphore(0);
+
+    private final Path folder;
+    private final Map<String, ClusterRuntime> nodes = new TreeMap<>();
+
+    private CoordinationSpeed(Path folder) {
+        this.folder = folder;
+    }
+
+    @DistributedFunction
+    static void arrive(String value) {
+        ARRIVED.release(value.isEmpty() ? 0 : 1);
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
+        singleNode();
+        CoordinationSpeed speed = new CoordinationSpeed(Files.createTempDirectory("hypha-bench"));
+        Stream.of("a", "b", "c").forEach(speed::start);
+        try (ClusterRuntime client =
+                ClusterRuntime.builder().client().peers(speed.endpoints()).start()) {
+            speed.events(client);
+            speed.consensus(Coordination.of(client).within(MINUTE));
+            speed.failover(Coordination.of(client).within(MINUTE));
+        } finally {
+            speed.nodes.values().forEach(ClusterRuntime::kill);
+            FileUtils.deleteFully(speed.folder);
+        }
+        System.exit(0); // threads of Ratis' client would linger for a minute
+    }
+
+    private static void singleNode() throws Exception {
+        try (LocalRuntime runtime = LocalRuntime.start()) {
+            Coordination coordination = Coordination.of(runtime);
+            Registers<String> registers = coordination.registers("bench", String.class);
+            InTurns.measure("single node: write", () -> registers.put("key", VALUE));
+            InTurns.measure("single node: read", () -> registers.get("key"));
+            InTurns.measure(
+                    "single node: lock and release",
+                    () -> coordination.lock("bench", MINUTE, MINUTE).close());
+        }
+    }
+
+    private void start(String name) {
+        nodes.put(
+                name,
+                ClusterRuntime.builder()
+                        .node(name)
+                        .listen("tcp://127.0.0.1:0")
+                        .peers(endpoints())
+                        .coordination(Map.of(
+                                "algorithm",
+                                "raft",
+                                "members",
+                                "a,b,c",
+                                "folder",
+                                folder.resolve(name).toString()))
+                        .start());
+    }
+
+    private List<Endpoint> endpoints() {
+        return nodes.values().stream().flatMap(node -> node.endpoint().stream()).toList();
+    }
+
+    private void events(ClusterRuntime client) throws Exception {
+        ClusterRuntime receiver = nodes.values().iterator().next();
+        Topic<String> topic = Topic.everyone("bench", String.class);
+        EventBus bus = Coordination.of(client).events();
+        Placement there = Placement.onNode(receiver.self().id());
+        try (Subscription _ = Coordination.of(receiver).events().subscribe(topic, CoordinationSpeed::arrive)) {
+            InTurns.compare(
+                    "event / one-way call",
+                    1,
+                    () -> {
+                        bus.publish(topic, VALUE);
+                        ARRIVED.acquire();
+                    },
+                    () -> {
+                        client.detach(CoordinationSpeedCalls.arrive(VALUE).on(there));
+                        ARRIVED.acquire();
+                    });
+        }
+    }
+
+    private void consensus(Coordination coordination) throws Exception {
+        Registers<String> registers = coordination.registers("bench", String.class);
+        InTurns.Action write = () -> registers.put("key", VALUE);
+        InTurns.Action lock = () -> coordination.lock("bench", MINUTE, MINUTE).close();
+        try (BareRatis ratis = new BareRatis(folder)) {
+            InTurns.compare("(warm-up)", 8, write, () -> ratis.write(VALUE));
+            InTurns.compare("write / Ratis", 1, write, () -> ratis.write(VALUE));
+            InTurns.compare("64 writers / Ratis", 64, write, () -> ratis.write(VALUE));
+            InTurns.compare("linearizable read / Ratis", 1, () -> registers.get("key"), ratis::read);
+            InTurns.compare(
+                    "lease read / linearizable read",
+                    1,
+                    () -> registers.get("key", Reads.LEASE),
+                    () -> registers.get("key"));
+            InTurns.compare("lock and release / one write of Ratis", 1, lock, () -> ratis.write(VALUE));
+        }
+        try (Etcd etcd = new Etcd()) {
+            if (etcd.start(folder)) {
+                InTurns.compare("lock and release / etcd", 1, lock, etcd::lockAndUnlock);
+            } else {
+                System.out.println("etcd is not installed, so that comparison is skipped");
+            }
+        }
+    }
+
+    private void failover(Coordination coordination) throws InterruptedException {
+        List<Long> millis = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            String leader = coordination.topology().leader().orElseThrow().name();
+            long begun = System.nanoTime();
+            Thread killing = Thread.ofPlatform().start(Objects.requireNonNull(nodes.remove(leader))::kill);
+            Thread.sleep(200); // its connections are gone by now, and its threads take longer
+            coordination.registers("bench", String.class).put("key", VALUE);
+            millis.add((System.nanoTime() - begun) / 1_000_000);
+            killing.join();
+            start(leader);
+            while (!coordination.check().consistent()) {
+                Thread.sleep(100);
+            }
+        }
+        System.out.println("first write after a killed leader, in ms (election timeout 1000): " + millis);
+    }
+
+    static List<Integer> freePorts(int count) throws IOException {
+        List<ServerSocket> sockets = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        }
+        for (ServerSocket each : sockets) {
+            each.close();
+        }
+        return sockets.stream().map(ServerSocket::getLocalPort).toList();
+    }
+}

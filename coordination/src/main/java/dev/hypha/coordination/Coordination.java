@@ -1,0 +1,155 @@
+package dev.hypha.coordination;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
+import dev.hypha.TaskContext;
+import dev.hypha.core.NodeServices;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The registers, locks, elections and events of a cluster.
+///
+/// ```java
+/// Coordination coordination = Coordination.of(runtime);
+/// Registers<Long> stock = coordination.registers("shop", Long.class);
+/// try (Hold hold = coordination.lock("shop/stock", Duration.ofSeconds(10), Duration.ofMinutes(1))) {
+///     long apples = stock.get("apples").map(Versioned::value).orElse(0L);
+///     stock.put("apples", apples + 1, hold.condition());
+/// }
+/// ```
+///
+/// Registers and locks belong to a *space*, here `shop`. The space of a lock is its name up to the first slash. One
+/// consensus group orders all operations of a space, so a write can check a lock of the same space atomically.
+///
+/// Methods block, honour interruption, and throw a [CoordinationException] at their timeout. The object is thread
+/// safe, and ends with its runtime.
+public interface Coordination {
+
+    /// Returns the coordination of a runtime.
+    ///
+    /// @param runtime a local runtime, or a worker or client of a cluster
+    /// @return an object that needs no closing
+    static Coordination of(DistributedRuntime runtime) {
+        return (Coordination) ((Supplier<?>) NodeServices.of(runtime).get("coordination")).get();
+    }
+
+    /// Returns the coordination of the node on which the current call runs.
+    ///
+    /// @return the same as `of(TaskContext.current().runtime())`
+    static Coordination current() {
+        return of(TaskContext.current().runtime());
+    }
+
+    /// Whether a node's configuration selects an engine with replicated state, such as Raft.
+    ///
+    /// @param runtime the node
+    /// @return false without coordination, and with the single-node engine
+    static boolean isReplicated(DistributedRuntime runtime) {
+        return runtime instanceof NodeServices.Owner owner
+                && !"single"
+                        .equals(owner.services()
+                                .environment()
+                                .settings()
+                                .getOrDefault("coordination.algorithm", "single"));
+    }
+
+    /// Returns the registers of a space. Several types may share a space under different keys.
+    ///
+    /// @param <V> the type of the values
+    /// @param space 1 to 128 of the characters `a-z A-Z 0-9 . _ -`
+    /// @param type a record, string, number or other class that Jackson converts to JSON and back
+    /// @return the registers
+    <V> Registers<V> registers(String space, Class<V> type);
+
+    /// Makes several writes in one space atomically. All conditions refer to the state before the first write.
+    ///
+    /// @param writes from [Registers#putting] and [Registers#deleting]
+    /// @return the revision of the last write; the writes have consecutive revisions
+    /// @throws CoordinationException if a condition does not hold; then nothing was written
+    long commit(List<Write> writes) throws InterruptedException;
+
+    /// Takes a lock. Waiters get it in the order of their requests. A lock is not reentrant. One that is taken inside
+    /// a distributed function is released when the function ends.
+    ///
+    /// @param name a space, optionally followed by a slash and any text
+    /// @param ttl how long the lock stays taken after this node has stopped renewing it; from 500 ms to one day
+    /// @param wait the longest time to wait for other holders
+    /// @return the hold, which is renewed until it is closed
+    /// @throws CoordinationException of the kind `BUSY` if others hold the lock for longer than `wait`
+    Hold lock(String name, Duration ttl, Duration wait) throws InterruptedException;
+
+    /// Takes a lock if it is free.
+    ///
+    /// @param name as for [#lock]
+    /// @param ttl as for [#lock]
+    /// @return empty if the lock is taken
+    Optional<Hold> tryLock(String name, Duration ttl) throws InterruptedException;
+
+    /// Lists the locks that are taken.
+    ///
+    /// @return in the order of their names
+    List<LockInfo> locks() throws InterruptedException;
+
+    /// Stands for an office, and runs the work on a thread of its own while this node holds it. The work is
+    /// interrupted when the office is lost. After that, or after an exception, the node stands again and gets a
+    /// new token. If the work returns while the office is still held, the candidacy ends.
+    ///
+    /// @param office the name of the lock that represents the office
+    /// @param ttl as for [#lock]
+    /// @param work what the holder does
+    /// @return interrupts the work and ends the candidacy when it is closed
+    Subscription stand(String office, Duration ttl, Work work);
+
+    /// The work of an office's holder.
+    @FunctionalInterface
+    interface Work {
+        /// Works until it is done or interrupted.
+        ///
+        /// @param hold the office, whose token protects the writes
+        /// @throws Exception to give up the office and stand again
+        void run(Hold hold) throws Exception;
+    }
+
+    /// Returns the bus for events. It needs no consensus, so it also works without a quorum or configuration.
+    ///
+    /// @return the bus of this node
+    EventBus events();
+
+    /// Compares the replicas of all groups now. A replica that differs from the majority withdraws and reloads.
+    ///
+    /// @return the digests of all replicas
+    ConsistencyReport check() throws InterruptedException;
+
+    /// Asks the nodes for the state of their replicas. This needs no quorum.
+    ///
+    /// @return the nodes, and which group is where
+    Topology topology() throws InterruptedException;
+
+    /// Reports the current topology, and then each change of nodes, regions, leaders or members within a second.
+    ///
+    /// @param listener called on a thread of its own
+    /// @return ends the reports when it is closed
+    Subscription watchTopology(Consumer<Topology> listener);
+
+    /// Begins to move all groups away from a node, so that it can be switched off for good. [#topology] shows the
+    /// progress. The node takes part again only with an empty folder.
+    ///
+    /// @param node a member, which may already be gone
+    /// @throws IllegalArgumentException if the node is not a member, or is the last one
+    void retire(NodeId node) throws InterruptedException;
+
+    /// Returns a view whose operations have another timeout than `coordination.proposal-timeout`.
+    ///
+    /// @param timeout at most ten minutes
+    /// @return the view
+    Coordination within(Duration timeout);
+
+    /// Returns a view that reports the course of each write and each request for a lock.
+    ///
+    /// @param observer called by the thread that makes the request
+    /// @return the view
+    Coordination observing(Consumer<ProposalEvent> observer);
+}

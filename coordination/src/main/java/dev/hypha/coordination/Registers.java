@@ -1,0 +1,90 @@
+package dev.hypha.coordination;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// The values of one space, by key. Values are stored as JSON; fields that the reader's type lacks are ignored.
+///
+/// A write takes effect at most once, however often the runtime has to send it.
+///
+/// @param <V> the type of the values
+public interface Registers<V> {
+
+    /// Reads a register. The result reflects all writes that completed before this call.
+    ///
+    /// @param key 1 to 1,024 characters
+    /// @return empty if there is no such register
+    default Optional<Versioned<V>> get(String key) throws InterruptedException {
+        return get(key, Reads.LINEARIZABLE);
+    }
+
+    /// Reads a register.
+    ///
+    /// @param key the key
+    /// @param reads how the leader makes sure that it still leads
+    /// @return empty if there is no such register
+    Optional<Versioned<V>> get(String key, Reads reads) throws InterruptedException;
+
+    /// Reads several registers at one moment.
+    ///
+    /// @param prefix the beginning of their keys; empty for all
+    /// @return the values, and the revision after which a watch continues
+    Change.Reset<V> list(String prefix) throws InterruptedException;
+
+    /// Writes a register unconditionally.
+    ///
+    /// @param key the key
+    /// @param value at most 256 KB as JSON
+    /// @return the value with its revision
+    default Versioned<V> put(String key, V value) throws InterruptedException {
+        return put(key, value, Condition.always());
+    }
+
+    /// Writes a register if a condition holds.
+    ///
+    /// @param key the key
+    /// @param value at most 256 KB as JSON
+    /// @param condition checked in the same step as the write
+    /// @return the value with its revision
+    /// @throws CoordinationException of the kind `CONFLICT` or `NOT_HELD` if the condition does not hold
+    Versioned<V> put(String key, V value, Condition condition) throws InterruptedException;
+
+    /// Changes a register by compare-and-set, and starts over while other writers come first.
+    ///
+    /// @param key the key
+    /// @param change computes the new value from the current one; may be called several times
+    /// @return the new value with its revision
+    /// @throws CoordinationException of the kind `CONFLICT` if others came first for the whole timeout
+    Versioned<V> update(String key, Function<Optional<V>, V> change) throws InterruptedException;
+
+    /// Deletes a register if a condition holds. A missing register is not an error.
+    ///
+    /// @param key the key
+    /// @param condition checked in the same step
+    void delete(String key, Condition condition) throws InterruptedException;
+
+    /// Describes a write for [Coordination#commit].
+    ///
+    /// @param key the key
+    /// @param value the new value
+    /// @param condition what must hold
+    /// @return the write, which has not been made
+    Write putting(String key, V value, Condition condition);
+
+    /// Describes a deletion for [Coordination#commit].
+    ///
+    /// @param key the key
+    /// @param condition what must hold
+    /// @return the write, which has not been made
+    Write deleting(String key, Condition condition);
+
+    /// Reports changes in order and without gaps, also across changes of the leader. If the cluster no longer has
+    /// the changes that a slow listener needs, the listener gets a [Change.Reset] instead.
+    ///
+    /// @param prefix the beginning of the keys; empty for all
+    /// @param after the last revision that the listener knows; 0 to begin with a reset
+    /// @param listener called on a thread of its own; its exceptions are logged
+    /// @return ends the watch when it is closed
+    Subscription watch(String prefix, long after, Consumer<Change<V>> listener);
+}

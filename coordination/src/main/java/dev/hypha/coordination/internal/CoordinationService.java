@@ -1,0 +1,229 @@
+package dev.hypha.coordination.internal;
+
+import dev.hypha.NodeId;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.coordination.internal.bus.NodeBus;
+import dev.hypha.coordination.internal.client.Claims;
+import dev.hypha.coordination.internal.client.CoordinationView;
+import dev.hypha.coordination.internal.client.Requester;
+import dev.hypha.coordination.internal.client.Router;
+import dev.hypha.coordination.internal.net.Background;
+import dev.hypha.coordination.internal.net.Directory;
+import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.Message;
+import dev.hypha.coordination.internal.net.Reply;
+import dev.hypha.coordination.internal.net.Request;
+import dev.hypha.coordination.internal.server.ClusterServer;
+import dev.hypha.coordination.internal.server.CoordinationSettings;
+import dev.hypha.coordination.internal.server.Server;
+import dev.hypha.coordination.internal.server.SingleServer;
+import dev.hypha.coordination.internal.state.Result;
+import dev.hypha.core.NodeService;
+import dev.hypha.core.NodeServices;
+import dev.hypha.spi.WireException;
+import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The coordination of one node. Its ticker is a platform thread, and messages are handled on event loops, so
+/// renewals and timeouts do not wait behind functions.
+public final class CoordinationService implements NodeService, Supplier<Coordination> {
+    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Duration TICK = Duration.ofMillis(50);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Background background = new Background();
+    private final Set<NodeId> reconnected = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> warnedAbout = ConcurrentHashMap.newKeySet();
+    private final Admission admission;
+    private final Exchange exchange;
+    private final Directory directory;
+    private final Optional<Server> server;
+    private final Router router;
+    private final Claims claims;
+    private final NodeBus bus;
+    private final Coordination view;
+    private volatile boolean stopped;
+
+    /// Starts the service of each node.
+    public static final class Provider implements NodeService.Provider {
+        @Override
+        public String name() {
+            return Exchange.SERVICE;
+        }
+
+        @Override
+        public NodeService start(NodeServices node) {
+            CoordinationService service = new CoordinationService(node);
+            Thread.ofPlatform().daemon().name("hypha-coordination-ticker").start(service::keepTicking);
+            service.server.ifPresent(own -> own.start(service.view));
+            return service;
+        }
+    }
+
+    private CoordinationService(NodeServices node) {
+        CoordinationSettings settings = new CoordinationSettings(node.environment());
+        Set<NodeId> members = settings.members();
+        admission = new Admission(node);
+        exchange = new Exchange(node, this::answer);
+        directory = new Directory(
+                exchange,
+                peer -> peer.hello().runsCalls()
+                        || (settings.algorithm().equals("single")
+                                && members.contains(peer.hello().node())));
+        if (!settings.isServer(node.runtime().self())) {
+            server = Optional.empty();
+        } else {
+            server = Optional.of(
+                    settings.algorithm().equals("single")
+                            ? new SingleServer(exchange)
+                            : new ClusterServer(node, exchange, directory));
+        }
+        router = new Router(
+                exchange,
+                directory,
+                server.orElse(null) instanceof SingleServer single ? action -> single.handle(0, action) : null);
+        claims = new Claims(exchange.self(), node.metrics());
+        bus = new NodeBus(node, exchange, background);
+        view = new CoordinationView(
+                new CoordinationView.Shared(node.runtime(), directory, claims, background, bus::ready),
+                new Requester(router, settings.proposalTimeout(), Optional.empty()));
+    }
+
+    @Override
+    public Coordination get() {
+        return view;
+    }
+
+    /// The replicas of this node, if it keeps state.
+    public Optional<Server> server() {
+        return server;
+    }
+
+    private void keepTicking() {
+        while (!stopped) {
+            LockSupport.parkNanos(TICK.toNanos());
+            try {
+                tick(System.nanoTime());
+            } catch (RuntimeException e) {
+                LOG.error("a timer of coordination has failed on node {}", exchange.self(), e);
+            }
+        }
+    }
+
+    private void tick(long now) {
+        for (NodeId peer : List.copyOf(reconnected)) {
+            reconnected.remove(peer);
+            if (!exchange.peers().containsKey(peer)) {
+                warnedAbout.remove(peer);
+                exchange.answerAll(peer, Reply.failed("node " + peer + " is not connected"));
+            }
+        }
+        claims.tick(now);
+        exchange.tick(now);
+        router.tick(now);
+        server.ifPresent(own -> own.groups().values().forEach(group -> group.tick(now)));
+        bus.tick(now);
+    }
+
+    @Override
+    public void received(PeerInfo from, byte[] bytes) {
+        NodeId sender = from.hello().node();
+        if (bytes.length == 0) {
+            exchange.answerAll(sender, new Reply.NoServer());
+            return;
+        }
+        try {
+            switch (Message.CODEC.decode(bytes)) {
+                case Message.Ask(long id, Request request) -> {
+                    var unusedStage = answer(from, request)
+                            .thenAccept(reply -> exchange.send(sender, new Message.Answer(id, reply)));
+                }
+                case Message.Answer(long id, Reply reply) -> exchange.answered(sender, id, reply);
+                case Message.Event event -> bus.received(from, event);
+                case Message.Receipt receipt -> bus.received(sender, receipt);
+            }
+        } catch (WireException e) { // it may be of a newer release, whose calls must not suffer
+            warnOnce(sender, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private CompletableFuture<Reply> answer(PeerInfo from, Request request) {
+        if (request instanceof Request.Announce(var subscribers)) {
+            return bus.announced(from, subscribers);
+        }
+        Optional<String> denial = server.flatMap(_ -> admission.denial(from, request));
+        if (denial.isPresent()) {
+            warnOnce(from.hello().node(), denial.get());
+            return CompletableFuture.completedFuture(
+                    Reply.of(new Result.Refused(CoordinationException.Kind.DENIED, denial.get())));
+        }
+        return answer(request);
+    }
+
+    private CompletableFuture<Reply> answer(Request request) {
+        if (server.isEmpty()) {
+            return CompletableFuture.completedFuture(new Reply.NoServer());
+        } else if (request instanceof Request.ToGroup(int group, Request.Action action)) {
+            return server.get()
+                    .handle(group, action)
+                    .exceptionally(failure ->
+                            Reply.failed("node " + exchange.self() + " has failed: " + failure.getMessage()));
+        }
+        Reply.Report report = server.get().report();
+        return CompletableFuture.completedFuture(
+                request instanceof Request.Status
+                        ? report
+                        : new Reply.Located(
+                                report.candidacy().charter(),
+                                List.copyOf(report.replicas().keySet()),
+                                report.waiting()));
+    }
+
+    private void warnOnce(NodeId peer, String why) {
+        if (warnedAbout.add(peer)) {
+            LOG.warn(
+                    "node {} refuses a coordination message of {}, and does not log further ones: {}",
+                    exchange.self(),
+                    peer,
+                    why);
+        }
+    }
+
+    @Override
+    public void connectionsChanged(NodeId peer) {
+        reconnected.add(peer);
+        directory.connectionsChanged(peer);
+        bus.connectionsChanged(peer);
+    }
+
+    @Override
+    public void leave() {
+        background.close();
+        claims.close()
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        server.ifPresent(Server::leave);
+    }
+
+    @Override
+    public void stop() {
+        stopped = true;
+        background.close();
+        router.close();
+        var unusedReleases = claims.close();
+        exchange.close();
+        server.ifPresent(Server::close);
+    }
+}

@@ -1,0 +1,271 @@
+package dev.hypha.coordination.internal.client;
+
+import dev.hypha.NodeId;
+import dev.hypha.coordination.CoordinationException.Kind;
+import dev.hypha.coordination.Reads;
+import dev.hypha.coordination.internal.net.Directory;
+import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.Reply;
+import dev.hypha.coordination.internal.net.Request;
+import dev.hypha.coordination.internal.state.Command;
+import dev.hypha.coordination.internal.state.Entry;
+import dev.hypha.coordination.internal.state.Query;
+import dev.hypha.coordination.internal.state.Result;
+import dev.hypha.coordination.internal.state.Spaces;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Brings requests to the leaders of groups, and repeats them until their deadline. Thread safe; never blocks.
+///
+/// A request that is not answered quickly is also sent to another member, because its leader may be paused. The first
+/// final reply to any attempt counts.
+public final class Router {
+    private static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// Longer than a replica keeps a query that waits.
+    private static final long WAITING_PATIENCE_NANOS = Duration.ofMillis(1500).toNanos();
+
+    private static final long PAUSE_NANOS = Duration.ofMillis(40).toNanos();
+    private static final int PAUSE_FACTOR_MAX = 4;
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Exchange exchange;
+    private final Directory directory;
+    private final @Nullable Function<Request.Action, CompletableFuture<Reply>> inMemory;
+    private final Map<Integer, Lane> lanes = new ConcurrentHashMap<>();
+    private final Set<Errand> errands = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    /// Creates a router.
+    ///
+    /// @param inMemory the single-node engine if this node runs it; requests to it cannot be lost
+    public Router(
+            Exchange exchange,
+            Directory directory,
+            @Nullable Function<Request.Action, CompletableFuture<Reply>> inMemory) {
+        this.exchange = exchange;
+        this.directory = directory;
+        this.inMemory = inMemory;
+    }
+
+    /// The session and the last known leader of one group.
+    private static final class Lane {
+        final int group;
+        final long session = new SecureRandom().nextLong();
+        final NavigableSet<Long> open = new TreeSet<>();
+        long sequence;
+        volatile @Nullable NodeId leader;
+
+        Lane(int group) {
+            this.group = group;
+        }
+
+        synchronized Entry.Origin begin() {
+            open.add(++sequence);
+            return new Entry.Origin(session, sequence, open.first());
+        }
+
+        synchronized void end(Entry.Origin origin) {
+            open.remove(origin.sequence());
+        }
+    }
+
+    public CompletableFuture<Reply> propose(Command command, boolean votes, Duration timeout) {
+        return send(
+                groups -> Spaces.groupOf(command.space(), groups),
+                new Request.Propose(Entry.Origin.NONE, command, votes),
+                timeout);
+    }
+
+    public CompletableFuture<Reply> read(Query query, Reads reads, Duration timeout) {
+        return send(groups -> Spaces.groupOf(query.space(), groups), new Request.Read(query, reads), timeout);
+    }
+
+    /// Sends a request. The reply is never a [Reply.Retry]. Cancelling it ends the repetitions.
+    ///
+    /// @param group chooses the group, given their number
+    public CompletableFuture<Reply> send(IntUnaryOperator group, Request.Action action, Duration timeout) {
+        if (inMemory != null && !closed) {
+            return inMemory.apply(action);
+        }
+        Errand errand = new Errand(group, action, timeout);
+        errands.add(errand);
+        var unusedStage = errand.reply.whenComplete((_, _) -> errand.end());
+        errand.tick(System.nanoTime());
+        return errand.reply;
+    }
+
+    /// The number of groups. It is known once a request was answered.
+    int groups() {
+        return Math.max(1, directory.groups());
+    }
+
+    public void tick(long now) {
+        errands.forEach(errand -> errand.tick(now));
+    }
+
+    public void close() {
+        closed = true;
+        tick(System.nanoTime());
+    }
+
+    private void refresh() {
+        directory.refresh(() -> errands.forEach(Errand::startIfUnsent));
+    }
+
+    /// One request with all its attempts.
+    private final class Errand {
+        final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        private final IntUnaryOperator group;
+        private final Duration timeout;
+        private final long begun = System.nanoTime();
+        private final Map<NodeId, String> troubles = new TreeMap<>();
+        private Request.Action action;
+        private @Nullable Lane lane;
+        private int attempts;
+        private int guesses;
+        private long nextAt = begun;
+
+        Errand(IntUnaryOperator group, Request.Action action, Duration timeout) {
+            this.group = group;
+            this.action = action;
+            this.timeout = timeout;
+        }
+
+        void tick(long now) {
+            if (closed) {
+                fail(Kind.CLOSED, "the runtime of node " + exchange.self() + " is closed");
+            } else if (now - begun >= timeout.toNanos()) {
+                fail(Kind.UNAVAILABLE, explain());
+            } else if (isDue(now)) {
+                attempt(null);
+            }
+        }
+
+        private synchronized boolean isDue(long now) {
+            boolean due = now - nextAt >= 0;
+            if (due) {
+                nextAt = now + PAUSE_NANOS;
+            }
+            return due;
+        }
+
+        void startIfUnsent() {
+            synchronized (this) {
+                if (attempts > 0) {
+                    return;
+                }
+            }
+            attempt(null);
+        }
+
+        private void attempt(@Nullable NodeId hint) {
+            @Nullable Attempt attempt = prepare(hint);
+            if (attempt == null || attempt.number() > 1) {
+                refresh();
+            }
+            if (attempt != null) {
+                var unusedStage = exchange.ask(attempt.to(), attempt.request(), ATTEMPT_TIMEOUT)
+                        .thenAccept(answer -> answered(attempt, hint != null, answer));
+            }
+        }
+
+        private record Attempt(int number, Lane lane, NodeId to, Request request) {}
+
+        private synchronized @Nullable Attempt prepare(@Nullable NodeId hint) {
+            @Nullable Lane known = reply.isDone() ? null : lane();
+            if (known == null) {
+                return null;
+            }
+            @Nullable NodeId leader = known.leader;
+            @Nullable NodeId to = hint != null ? hint : attempts == 0 && leader != null ? leader : guess(known.group);
+            if (to == null) {
+                return null;
+            }
+            boolean waits = action instanceof Request.Compare
+                    || (action instanceof Request.Read read && read.query().waits());
+            nextAt = System.nanoTime() + (waits ? WAITING_PATIENCE_NANOS : PATIENCE_NANOS);
+            troubles.putIfAbsent(to, "node " + to + " does not answer");
+            return new Attempt(++attempts, known, to, new Request.ToGroup(known.group, action));
+        }
+
+        private @Nullable Lane lane() {
+            int groups = lane == null ? directory.groups() : 0;
+            if (groups > 0) {
+                lane = lanes.computeIfAbsent(group.applyAsInt(groups), Lane::new);
+                if (action instanceof Request.Propose(var _, Command command, boolean votes)) {
+                    action = new Request.Propose(lane.begin(), command, votes);
+                }
+            }
+            return lane;
+        }
+
+        /// Takes the nodes that have a replica in turn.
+        private @Nullable NodeId guess(int number) {
+            List<NodeId> hosts = directory.hosts(number);
+            return hosts.isEmpty() ? null : hosts.get(guesses++ % hosts.size());
+        }
+
+        private void answered(Attempt attempt, boolean hinted, Reply answer) {
+            if (answer instanceof Reply.Decided || answer instanceof Reply.Compared) {
+                attempt.lane().leader = attempt.to();
+                reply.complete(answer);
+                return;
+            }
+            Reply.Retry retry = answer instanceof Reply.Retry it
+                    ? it
+                    : new Reply.Retry(Optional.empty(), "node " + attempt.to() + " keeps no state");
+            synchronized (this) {
+                troubles.put(attempt.to(), retry.why());
+                if (attempt.number() != attempts) {
+                    return;
+                }
+                nextAt = System.nanoTime() + PAUSE_NANOS * Math.min(guesses, PAUSE_FACTOR_MAX);
+            }
+            // Only one hint in a row is followed, because two members may point at each other. After a pause of
+            // this process, the deadline may have passed.
+            if (!hinted && System.nanoTime() - begun < timeout.toNanos()) {
+                retry.leader().ifPresent(this::attempt);
+            }
+        }
+
+        private synchronized String explain() {
+            String within = " within " + timeout.toMillis() + " ms: ";
+            if (lane != null && attempts > 0) {
+                return "no leader of group " + lane.group + " answered" + within + String.join("; ", troubles.values())
+                        + ". A majority of its members must run; see 'hypha coordination status'"
+                        + (action instanceof Request.Propose ? ". The change may still take effect" : "");
+            }
+            return "coordination was not available" + within
+                    + directory.servers().values().stream()
+                            .map(Reply.Located::waiting)
+                            .filter(text -> !text.isEmpty())
+                            .findFirst()
+                            .orElse(
+                                    "no connected node keeps its state; start the nodes that do, or set coordination.algorithm on the workers");
+        }
+
+        private void fail(Kind kind, String why) {
+            reply.complete(Reply.of(new Result.Refused(kind, why)));
+        }
+
+        synchronized void end() {
+            errands.remove(this);
+            if (lane != null && action instanceof Request.Propose propose) {
+                lane.end(propose.origin());
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.hypha.coordination.internal.net;
+
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.coordination.Subscription;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the threads of watches, subscribers and candidacies, and interrupts them when the node ends. Thread safe.
+public final class Background {
+    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+
+    private final Set<Subscription> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    /// One round of a thread's work.
+    @FunctionalInterface
+    public interface Round {
+        /// Does the work, and returns whether another round follows.
+        boolean run() throws Exception;
+    }
+
+    /// Repeats a round until it is closed. After an exception the thread logs it, and waits for a second.
+    ///
+    /// @param what the subject of log lines, and the name of the thread
+    public Subscription repeat(String what, Round round) {
+        Loop loop = new Loop(what, round);
+        running.add(loop);
+        loop.thread.start();
+        return loop;
+    }
+
+    /// Calls a listener of the application, and logs its exception.
+    public static <T> void deliver(String what, Consumer<T> listener, Supplier<T> value) {
+        try {
+            listener.accept(value.get());
+        } catch (RuntimeException e) {
+            LOG.error("{} has failed for one value, and continues with the next", what, e);
+        }
+    }
+
+    public void close() {
+        closed = true;
+        running.forEach(Subscription::close);
+    }
+
+    private final class Loop implements Subscription {
+        private final String what;
+        private final Round round;
+        private final Thread thread;
+        private volatile boolean ended;
+        private boolean failing;
+
+        Loop(String what, Round round) {
+            this.what = what;
+            this.round = round;
+            this.thread = Thread.ofVirtual()
+                    .name(what)
+                    .inheritInheritableThreadLocals(false)
+                    .unstarted(this::run);
+        }
+
+        private void run() {
+            try {
+                while (!ended && !closed) {
+                    runRound();
+                }
+            } finally {
+                running.remove(this);
+            }
+        }
+
+        private void runRound() {
+            try {
+                if (!round.run()) {
+                    ended = true;
+                }
+                failing = false;
+            } catch (InterruptedException e) {
+                LOG.trace("{} was interrupted", what);
+            } catch (Exception e) {
+                if (ended || closed) {
+                    return;
+                } else if (!(e instanceof CoordinationException)) {
+                    LOG.warn("{} has failed, and tries again", what, e);
+                } else if (!failing) {
+                    LOG.warn("{} keeps trying: {}", what, e.getMessage());
+                }
+                failing = true;
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            }
+        }
+
+        @Override
+        public void close() {
+            ended = true;
+            thread.interrupt();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
+import dev.hypha.core.NodeServices;
+import dev.hypha.transport.Endpoint;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The section `coordination` of the configuration. The runtime has checked it and filled in the defaults.
+public record CoordinationSettings(NodeServices.Environment environment) {
+
+    public String algorithm() {
+        return find("algorithm").orElse("none");
+    }
+
+    public Set<NodeId> members() {
+        return find("members").stream()
+                .flatMap(names -> Stream.of(names.split(",")))
+                .map(NodeId::new)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// Whether a node keeps state. All others are clients of those that do.
+    public boolean isServer(NodeInfo node) {
+        return !algorithm().equals("none")
+                && (members().isEmpty()
+                        ? node.runsCalls()
+                        : members().contains(node.id())
+                                && (node.runsCalls() || algorithm().equals("single")));
+    }
+
+    /// Also known on nodes without the section.
+    public Duration proposalTimeout() {
+        return find("proposal-timeout").map(Duration::parse).orElse(Duration.ofSeconds(10));
+    }
+
+    int expected() {
+        return members().isEmpty() ? number("expect") : members().size();
+    }
+
+    Path folder() {
+        return Path.of(find("folder").orElseThrow());
+    }
+
+    Endpoint.Tcp listen() {
+        return endpoint("listen").orElseGet(() -> new Endpoint.Tcp(environment.listenHost(), 0));
+    }
+
+    Endpoint.Tcp advertise() {
+        return endpoint("advertise")
+                .or(() -> endpoint("listen").filter(own -> !own.host().matches("[0.:\\[\\]]+")))
+                .orElseGet(() -> new Endpoint.Tcp(environment.advertisedHost(), 0));
+    }
+
+    int number(String key) {
+        return Integer.parseInt(find(key).orElseThrow());
+    }
+
+    Duration duration(String key) {
+        return Duration.parse(find(key).orElseThrow());
+    }
+
+    private Optional<Endpoint.Tcp> endpoint(String key) {
+        return find(key).map(text -> (Endpoint.Tcp) Endpoint.parse(text));
+    }
+
+    private Optional<String> find(String key) {
+        return Optional.ofNullable(environment.settings().get("coordination." + key));
+    }
+}

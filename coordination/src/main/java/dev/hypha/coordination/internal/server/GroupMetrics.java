@@ -1,0 +1,46 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.coordination.spi.GroupState;
+import dev.hypha.spi.ServiceMetrics;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The metrics of a member's replicas.
+final class GroupMetrics {
+    private GroupMetrics() {}
+
+    static void register(ServiceMetrics metrics, Replicas replicas, Roster roster) {
+        BiConsumer<String, ToLongBiFunction<Integer, GroupState>> perGroup = (name, value) -> metrics.provideEach(
+                "hypha.coordination." + name,
+                () -> replicas.reports().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                each -> each.getKey().toString(),
+                                each -> value.applyAsLong(
+                                        each.getKey(), each.getValue().state()))));
+        perGroup.accept("elections", (_, state) -> state.leadership().elections());
+        perGroup.accept(
+                "leader.known", (_, state) -> state.leadership().leader().isPresent() ? 1 : 0);
+        perGroup.accept("log.size", (_, state) -> state.log().bytes());
+        perGroup.accept(
+                "lag",
+                (group, state) ->
+                        Math.max(0, committed(roster, group) - state.log().applied()));
+        metrics.provide("hypha.coordination.withdrawals", replicas::withdrawals);
+        metrics.provide(
+                "hypha.coordination.checks.failing",
+                () -> replicas.open().values().stream()
+                        .filter(hosted -> hosted.group().leading().isPresent()
+                                && hosted.comparison().hasFailed())
+                        .count());
+    }
+
+    private static long committed(Roster roster, int group) {
+        return roster.reports().stream()
+                .flatMap(report -> Stream.ofNullable(report.replicas().get(group)))
+                .mapToLong(replica -> replica.state().log().committed())
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.NodeId;
+import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.state.RecordCodec;
+import dev.hypha.coordination.spi.EngineContext;
+import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.WireException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+
+/// The file `member` in a node's folder: its id, the charter, and the groups that it must have.
+///
+/// It lies outside the engine's files, so that their loss is noticed. If it is lost itself, the node gets a new id
+/// and a new folder for the engine.
+public final class MemberFolder implements AutoCloseable {
+    private static final RecordCodec<Content> CODEC = new RecordCodec<>(Content.class);
+
+    private final Path folder;
+    private final FileChannel lock;
+    private volatile Content content;
+
+    /// The content of the file, which is followed by its CRC-32C.
+    public record Content(String member, Optional<Charter> charter, Map<Integer, Duty> groups) {}
+
+    /// Why a member has a replica.
+    public enum Duty {
+        /// The charter says so, and the replica may not have been created yet.
+        TO_FOUND,
+        /// The charter says so.
+        FOUNDED,
+        /// A leader has asked for it.
+        JOINED
+    }
+
+    private MemberFolder(Path folder, FileChannel lock, Content content) {
+        this.folder = folder;
+        this.lock = lock;
+        this.content = content;
+    }
+
+    static MemberFolder open(Path folder, NodeId node) {
+        try {
+            Files.createDirectories(folder);
+            FileChannel lock =
+                    FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            try {
+                if (lock.tryLock() == null) {
+                    throw new OverlappingFileLockException();
+                }
+                return new MemberFolder(folder, lock, read(folder, node));
+            } catch (IOException | RuntimeException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (OverlappingFileLockException e) {
+            throw refusal(folder, "is used by another node; give each node its own");
+        } catch (IOException e) {
+            throw refusal(folder, "cannot be used: " + FileTrouble.of(e));
+        }
+    }
+
+    private static Content read(Path folder, NodeId node) throws IOException {
+        Path file = folder.resolve("member");
+        if (Files.notExists(file)) {
+            Content fresh = new Content(
+                    node + "~" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()), Optional.empty(), Map.of());
+            write(folder, fresh);
+            return fresh;
+        }
+        byte[] bytes = Files.readAllBytes(file);
+        byte[] body = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
+        if (body.length == 0 || !Arrays.equals(bytes, withChecksum(body))) {
+            throw refusal(
+                    folder,
+                    "has a damaged file 'member'; if a majority of the members is intact, move the folder away, and the node joins as a new member");
+        }
+        Content stored;
+        try {
+            stored = CODEC.decode(body);
+        } catch (WireException e) {
+            throw refusal(folder, "was written by a newer release, which this node must run: " + e.getMessage());
+        }
+        NodeId owner = EngineContext.nodeOf(stored.member());
+        if (!owner.equals(node)) {
+            throw refusal(
+                    folder,
+                    "belongs to node " + owner + ", but this node is " + node + "; set 'node: " + owner
+                            + "', or use another folder");
+        }
+        return stored;
+    }
+
+    private static void write(Path folder, Content content) throws IOException {
+        Path temporary = folder.resolve("member.new");
+        Files.write(
+                temporary,
+                withChecksum(CODEC.encode(content)),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
+        Files.move(temporary, folder.resolve("member"), StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel directory = FileChannel.open(folder)) {
+            directory.force(true);
+        } catch (AccessDeniedException e) {
+            // Windows cannot open a folder
+        }
+    }
+
+    private static byte[] withChecksum(byte[] body) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(body);
+        return ByteBuffer.allocate(body.length + Integer.BYTES)
+                .put(body)
+                .putInt((int) checksum.getValue())
+                .array();
+    }
+
+    private static IllegalStateException refusal(Path folder, String why) {
+        return new IllegalStateException("HYP-COORD-007 coordination.folder " + folder + " " + why);
+    }
+
+    Content content() {
+        return content;
+    }
+
+    Path engineFolder() {
+        return folder.resolve(content.member());
+    }
+
+    synchronized void update(Charter charter, Consumer<Map<Integer, Duty>> change) {
+        Map<Integer, Duty> groups = new TreeMap<>(content.groups());
+        change.accept(groups);
+        Content next = new Content(content.member(), Optional.of(charter), groups);
+        try {
+            if (!next.equals(content)) {
+                write(folder, next);
+            }
+        } catch (IOException e) {
+            throw refusal(folder, "cannot be written: " + FileTrouble.of(e));
+        }
+        content = next;
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

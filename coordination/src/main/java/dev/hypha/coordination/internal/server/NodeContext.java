@@ -1,0 +1,70 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.Reply;
+import dev.hypha.coordination.internal.net.Request;
+import dev.hypha.coordination.spi.ConsensusEngine;
+import dev.hypha.coordination.spi.EngineContext;
+import dev.hypha.security.SecurityProvider;
+import dev.hypha.spi.internal.Services;
+import dev.hypha.transport.Endpoint;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/// The [EngineContext] of a node.
+record NodeContext(String member, Path folder, CoordinationSettings settings, Exchange exchange)
+        implements EngineContext {
+
+    /// Starts the engine of the configured algorithm.
+    ConsensusEngine startEngine() {
+        return Services.load(ConsensusEngine.Provider.class).stream()
+                .filter(each -> each.algorithm().equals(settings.algorithm()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "HYP-CONF-004 coordination.algorithm is '" + settings.algorithm()
+                                        + "', but no such engine is on the class path; use none, single, or raft with dev.hypha:coordination-ratis"))
+                .start(this);
+    }
+
+    @Override
+    public Endpoint.Tcp listen() {
+        return settings.listen();
+    }
+
+    @Override
+    public Endpoint.Tcp advertise() {
+        return settings.advertise();
+    }
+
+    @Override
+    public SecurityProvider security() {
+        return settings.environment().security();
+    }
+
+    @Override
+    public Duration electionTimeout() {
+        return settings.duration("election-timeout");
+    }
+
+    @Override
+    public int batchSize() {
+        return settings.number("batch-size");
+    }
+
+    @Override
+    public long snapshotBytes() {
+        return settings.number("snapshot-bytes");
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> termOf(String other, String group) {
+        Request request =
+                new Request.ToGroup(Integer.parseInt(group), new Request.Order(Request.Verb.TERM, other, 0, 0));
+        return exchange.ask(EngineContext.nodeOf(other), request, Duration.ofSeconds(1))
+                .thenApply(
+                        reply -> reply instanceof Reply.Term(long term) ? OptionalLong.of(term) : OptionalLong.empty());
+    }
+}

@@ -1,0 +1,170 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.Reply;
+import dev.hypha.coordination.internal.net.Request;
+import dev.hypha.coordination.internal.server.MemberFolder.Duty;
+import dev.hypha.coordination.spi.ConsensusEngine;
+import dev.hypha.coordination.spi.GroupState;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens, creates and deletes the replicas of a member, and keeps its [MemberFolder] in step. Thread safe; the
+/// methods that change something block for the disk.
+final class Replicas implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final String FILES_MISSING = "its files are missing";
+
+    private final MemberFolder folder;
+    private final ConsensusEngine engine;
+    private final Exchange exchange;
+    private final Map<Integer, HostedGroup> open = new ConcurrentSkipListMap<>();
+    private final Set<Integer> missing = ConcurrentHashMap.newKeySet();
+    private final LongAdder withdrawals = new LongAdder();
+    private boolean closed;
+
+    Replicas(MemberFolder folder, ConsensusEngine engine, Exchange exchange) {
+        this.folder = folder;
+        this.engine = engine;
+        this.exchange = exchange;
+    }
+
+    String member() {
+        return folder.content().member();
+    }
+
+    Optional<Charter> charter() {
+        return folder.content().charter();
+    }
+
+    Map<Integer, HostedGroup> open() {
+        return Collections.unmodifiableMap(open);
+    }
+
+    long withdrawals() {
+        return withdrawals.sum();
+    }
+
+    Map<Integer, Reply.ReplicaReport> reports() {
+        Map<Integer, Reply.ReplicaReport> reports = new TreeMap<>();
+        for (int number : folder.content().groups().keySet()) {
+            @Nullable HostedGroup hosted = open.get(number);
+            reports.put(
+                    number,
+                    hosted != null
+                            ? hosted.report()
+                            : new Reply.ReplicaReport(
+                                    missing.contains(number)
+                                            ? GroupState.stopped(GroupState.Health.WITHDRAWN, FILES_MISSING)
+                                            : GroupState.stopped(GroupState.Health.FAILED, "it is not open yet"),
+                                    Optional.empty()));
+        }
+        return reports;
+    }
+
+    synchronized void adopt(Charter charter) {
+        if (!closed) {
+            folder.update(
+                    charter,
+                    duties -> IntStream.range(0, charter.groups().size())
+                            .filter(number -> charter.groups().get(number).contains(member()))
+                            .forEach(number -> duties.put(number, Duty.TO_FOUND)));
+        }
+    }
+
+    /// Opens the replicas that the folder lists. One without files is not created again: it would vote without
+    /// remembering what it had acknowledged.
+    synchronized void openAll(Charter charter) {
+        folder.content().groups().forEach((number, duty) -> {
+            if (closed || open.containsKey(number) || missing.contains(number)) {
+                return;
+            }
+            if (duty != Duty.TO_FOUND && !engine.isStored(number.toString())) {
+                LOG.error(
+                        "HYP-COORD-007 the replica of group {} withdraws: {}. It reloads from a majority of the others",
+                        number,
+                        FILES_MISSING);
+                missing.add(number);
+                withdrawals.increment();
+            } else {
+                openOne(
+                        number,
+                        duty == Duty.JOINED
+                                ? Set.of()
+                                : Set.copyOf(charter.groups().get(number)));
+            }
+        });
+        if (!closed) {
+            folder.update(
+                    charter,
+                    duties -> duties.replaceAll((number, duty) ->
+                            duty == Duty.TO_FOUND && engine.isStored(number.toString()) ? Duty.FOUNDED : duty));
+        }
+    }
+
+    private void openOne(int number, Set<String> members) {
+        GroupReplica replica = new GroupReplica(1); // revision 0 asks a watch for a reset
+        open.put(
+                number,
+                new HostedGroup(number, engine.open(Integer.toString(number), members, replica), replica, exchange));
+    }
+
+    /// Carries out a leader's order, unless the replica knows of a later change.
+    synchronized Reply obey(int number, Request.Order order) {
+        if (closed || charter().isEmpty()) {
+            return Reply.failed("node " + exchange.self() + " is not ready");
+        }
+        Charter charter = charter().orElseThrow();
+        openAll(charter);
+        @Nullable HostedGroup hosted = open.get(number);
+        if (hosted != null && isOutdated(order, hosted.group().state())) {
+            return Reply.failed("node " + exchange.self() + " knows of a later leader or change");
+        }
+        if (order.verb() == Request.Verb.WITHDRAW
+                && hosted != null
+                && hosted.report().state().health() == GroupState.Health.RUNNING) {
+            LOG.error(
+                    "HYP-COORD-008 the replica of group {} on node {} differs from the majority; it withdraws and reloads",
+                    number,
+                    exchange.self());
+            hosted.withdraw("it differs from the majority");
+            withdrawals.increment();
+        } else if (order.verb() == Request.Verb.DROP) {
+            open.remove(number);
+            missing.add(number);
+            engine.delete(Integer.toString(number));
+            folder.update(charter, duties -> duties.remove(number));
+            missing.remove(number);
+        } else if (order.verb() == Request.Verb.HOST
+                && !folder.content().groups().containsKey(number)) {
+            folder.update(charter, duties -> duties.put(number, Duty.JOINED));
+            openOne(number, Set.of());
+        }
+        return Reply.DONE;
+    }
+
+    private static boolean isOutdated(Request.Order order, GroupState own) {
+        return own.leadership().term() > order.term()
+                || (own.leadership().term() == order.term() && own.log().membersIndex() > order.membersIndex());
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        try (folder) {
+            engine.close();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.hypha.coordination.internal.server;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
+import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.Directory;
+import dev.hypha.coordination.internal.net.Exchange;
+import dev.hypha.coordination.internal.net.Reply;
+import dev.hypha.coordination.spi.ConsensusEngine;
+import dev.hypha.coordination.spi.EngineContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// The latest reports of the other members. Thread safe.
+final class Roster {
+    private final Directory directory;
+    private final DistributedRuntime runtime;
+    private final ConsensusEngine engine;
+    private final Map<NodeId, Reply.Report> reports = new ConcurrentHashMap<>();
+    private final Map<String, Long> missedSince = new ConcurrentHashMap<>();
+
+    Roster(Directory directory, DistributedRuntime runtime, ConsensusEngine engine) {
+        this.directory = directory;
+        this.runtime = runtime;
+        this.engine = engine;
+    }
+
+    /// Asks all members, including this one, and passes their addresses to the engine. Returns whether all connected
+    /// nodes have answered.
+    boolean refresh() throws InterruptedException {
+        Map<NodeId, CompletableFuture<Reply>> asked = directory.survey();
+        reports.keySet().retainAll(asked.keySet());
+        List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+        asked.forEach((node, reply) -> answers.add(reply.thenApply(answer -> note(node, answer))));
+        Exchange.await(Exchange.all(answers));
+        return answers.stream().allMatch(CompletableFuture::join);
+    }
+
+    private boolean note(NodeId node, Reply reply) {
+        if (reply instanceof Reply.Report report
+                && EngineContext.nodeOf(report.member()).equals(node)) {
+            reports.put(node, report);
+            missedSince.remove(report.member());
+            engine.locate(report.member(), report.address());
+            return true;
+        }
+        reports.remove(node);
+        return reply instanceof Reply.NoServer;
+    }
+
+    List<Reply.Report> reports() {
+        return List.copyOf(reports.values());
+    }
+
+    /// The members that answer and have this charter.
+    Map<String, Reply.Report> live(Charter charter) {
+        return reports().stream()
+                .filter(report -> report.candidacy()
+                        .charter()
+                        .filter(own -> own.id() == charter.id())
+                        .isPresent())
+                .collect(Collectors.toMap(Reply.Report::member, report -> report));
+    }
+
+    /// The time since a member was first missed.
+    Duration absence(String member) {
+        return Duration.ofNanos(System.nanoTime() - missedSince.computeIfAbsent(member, _ -> System.nanoTime()));
+    }
+
+    Map<String, String> zones(Collection<String> members) {
+        Map<NodeId, String> byNode = new HashMap<>();
+        runtime.nodes()
+                .forEach(node -> byNode.put(
+                        node.id(),
+                        node.labels().getOrDefault("region", "") + "/"
+                                + node.zone().orElse("")));
+        return members.stream()
+                .collect(Collectors.toMap(
+                        member -> member, member -> byNode.getOrDefault(EngineContext.nodeOf(member), "/")));
+    }
+}

@@ -1,0 +1,231 @@
+package dev.hypha.coordination.ratis;
+
+import static dev.hypha.coordination.ratis.Trial.size;
+import static dev.hypha.testkit.coordination.Eventually.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.NodeId;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.coordination.Condition;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.coordination.EventBus;
+import dev.hypha.coordination.Hold;
+import dev.hypha.coordination.Reads;
+import dev.hypha.coordination.Registers;
+import dev.hypha.coordination.TopicStatistics;
+import dev.hypha.coordination.Versioned;
+import dev.hypha.coordination.Write;
+import dev.hypha.coordination.internal.net.Message;
+import dev.hypha.coordination.internal.net.Request;
+import dev.hypha.coordination.internal.state.Command;
+import dev.hypha.coordination.internal.state.Entry;
+import dev.hypha.testkit.coordination.RegisterLoad;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Processes are paused and killed.
+class ProcessFaultsTrialTest extends ThreeProcesses {
+
+    @Test
+    void linearizableByReadIndexAndByLease() throws Exception {
+        Random random = new Random(Trial.SEED);
+        List<ClusterRuntime> clients =
+                Stream.generate(nodes::connect).limit(size(3, 8)).toList();
+        List<RegisterLoad> loads = Stream.of(Reads.values())
+                .map(reads -> new RegisterLoad(
+                        clients.stream()
+                                .map(each -> Coordination.of(each).registers(reads.name(), Long.class))
+                                .toList(),
+                        reads,
+                        Trial.SEED))
+                .toList();
+        long end = System.nanoTime() + Duration.ofMinutes(size(0, 5)).toNanos();
+        int changes = 0;
+        while (changes < size(3, 20) || System.nanoTime() - end < 0) {
+            String leader = leader();
+            String victim = random.nextInt(4) > 0 ? leader : followers().get(random.nextInt(2));
+            boolean kills = random.nextInt(3) == 0;
+            if (kills) {
+                nodes.kill(victim);
+            } else {
+                nodes.pause(victim);
+            }
+            write();
+            Thread.sleep(random.nextInt(size(100, 1500)));
+            if (kills) {
+                nodes.start(victim);
+            } else {
+                nodes.resume(victim);
+            }
+            changes += victim.equals(leader) ? 1 : 0;
+            long before = loads.getFirst().operations();
+            await(() -> loads.getFirst().operations() > before + size(100, 500));
+        }
+        for (RegisterLoad load : loads) {
+            assertEquals(List.of(), load.stopAndCheck(), "seed " + Trial.SEED);
+            System.out.println("trial: " + load.operations() + " operations through " + changes
+                    + " changes of leader are linearizable");
+        }
+        clients.forEach(ClusterRuntime::close);
+    }
+
+    @Test
+    void pausedHolderIsFenced() throws Exception {
+        Registers<Long> counts = client.registers("paused", Long.class);
+        nodes.start("client-paused");
+        int rounds = size(2, 100);
+        for (int round = 0; round < rounds; round++) {
+            long token = Long.parseLong(nodes.ask("client-paused", "lock paused " + size(1, 5)));
+            nodes.pause("client-paused");
+            Thread.sleep(size(0, 15_000));
+            try (Hold hold = client.lock("paused", MINUTE, MINUTE)) {
+                assertTrue(hold.token() > token);
+                counts.put("count", counts.get("count").map(Versioned::value).orElse(0L) + 10, hold.condition());
+                nodes.resume("client-paused");
+                assertEquals("false", nodes.ask("client-paused", "valid"));
+                assertEquals("NOT_HELD", nodes.ask("client-paused", "write"));
+            }
+        }
+        assertEquals(10L * rounds, counts.get("count").orElseThrow().value());
+        nodes.kill("client-paused");
+    }
+
+    @Test
+    void killedHolderIsSucceededEvenIfItLed() throws Exception {
+        String leader = leader();
+        long token = Long.parseLong(nodes.ask(leader, "lock killed " + size(1, 5)));
+        nodes.kill(leader);
+        try (Hold hold = Trial.within(6, "the next waiter holds", () -> client.lock("killed", MINUTE, MINUTE))) {
+            assertTrue(hold.token() > token);
+        }
+        nodes.start(leader);
+    }
+
+    @Test
+    void heldLockSurvivesKilledLeaders() throws Exception {
+        try (Hold hold = client.lock("survivor", Duration.ofSeconds(size(20, 10)), MINUTE)) {
+            for (int i = 0; i < size(1, 10); i++) {
+                replaceLeader();
+                assertTrue(hold.valid());
+                client.registers("survivor", Integer.class).put("round", i, hold.condition());
+            }
+        }
+    }
+
+    @Test
+    void noQuorumFailsCallsAndEndsHolds() throws Exception {
+        List<String> followers = followers();
+        CountDownLatch lost = new CountDownLatch(1);
+        client.lock("quorum", Duration.ofSeconds(2), MINUTE).onLost(lost::countDown);
+        Registers<Long> hurried = client.within(Duration.ofMillis(500)).registers("quorum", Long.class);
+        client.registers("quorum", Long.class).get("key"); // Ratis itself would now answer reads without asking
+        nodes.kill(followers.get(0), followers.get(1));
+        Future<Double> cpu = Trial.inBackground(nodes::cpuPercent);
+        do {
+            for (Callable<?> call : List.<Callable<?>>of(() -> hurried.get("key"), () -> hurried.put("key", 1L))) {
+                assertEquals(
+                        CoordinationException.Kind.UNAVAILABLE,
+                        Trial.within(1, "a call fails", () -> assertThrows(CoordinationException.class, call::call))
+                                .kind());
+            }
+        } while (!cpu.isDone());
+        lost.await();
+        assertFalse(client.within(Duration.ofMillis(500)).check().consistent());
+        nodes.start(followers.get(0));
+        Trial.within(10, "service is back", this::write);
+        assertTrue(client.check()
+                .groups()
+                .getFirst()
+                .problems()
+                .toString()
+                .contains("node " + followers.get(1) + " could not compute"));
+        nodes.start(followers.get(1));
+        Trial.limit("percent of a core without a quorum", cpu.get(), 5);
+    }
+
+    @Test
+    void incrementsCountOnce() throws Exception {
+        Registers<Long> counts = client.registers("once", Long.class);
+        int total = size(200, 10_000);
+        int kills = size(2, 20);
+        Write first = counts.putting("count", 1L, Condition.always());
+        await(() -> sendAs(1, first) && counts.get("count").isPresent());
+        long sentAt = System.nanoTime();
+        for (int round = 0; round < kills; round++) {
+            int share = total / kills - (round == 0 ? 1 : 0);
+            long before = counts.get("count").orElseThrow().value();
+            String unusedLeader = leader();
+            Future<?> increments = Trial.inBackground(() -> {
+                Trial.inParallel(share, 2, _ -> counts.update("count", count -> count.orElseThrow() + 1));
+                return true;
+            });
+            await(() -> counts.get("count").orElseThrow().value() > before + 10);
+            replaceLeader();
+            increments.get();
+            if (round == 0) {
+                purge(leader());
+            }
+        }
+        Thread.sleep(Duration.ofSeconds(size(0, 70)).minusNanos(System.nanoTime() - sentAt));
+        await(() -> sendAs(1, first)
+                && sendAs(2, counts.putting("repeated", 1L, Condition.always()))
+                && counts.get("repeated").isPresent());
+        assertEquals(total, counts.get("count").orElseThrow().value());
+    }
+
+    /// Sends a write as a client does that has never received an answer.
+    private boolean sendAs(long sequence, Write write) throws Exception {
+        Request request = new Request.ToGroup(
+                0,
+                new Request.Propose(new Entry.Origin(42, sequence, 1), new Command.Transaction(List.of(write)), false));
+        return runtime.services()
+                .send("coordination", new NodeId(leader()), Message.CODEC.encode(new Message.Ask(0, request)));
+    }
+
+    @Test
+    void stoppedSubscriberDelaysNobodyAndReceivesAgain() throws Exception {
+        nodes.start("client-stopped");
+        nodes.ask("client-stopped", "subscribe");
+        nodes.ask("a", "subscribe");
+        EventBus bus = client.events();
+        AtomicLong sent = new AtomicLong();
+        for (String subscriber : List.of("a", "client-stopped")) {
+            awaitEvent(subscriber, sent);
+        }
+        nodes.pause("client-stopped");
+        long slowest = 0;
+        for (int round = 0; round < size(12, 60); round++) {
+            long begun = System.nanoTime();
+            IntStream.range(0, 1000).forEach(_ -> bus.publish(TrialNode.TOPIC, sent.incrementAndGet()));
+            await(() -> nodes.ask("a", "event"), sent.toString()::equals);
+            slowest = Math.max(slowest, System.nanoTime() - begun);
+            Thread.sleep(size(20, 1000));
+        }
+        nodes.resume("client-stopped");
+        awaitEvent("client-stopped", sent);
+        TopicStatistics books = await(() -> bus.statistics().getFirst(), it -> it.waiting() == 0);
+        assertTrue(books.dropped() > 0 && books.published() == books.delivered() + books.dropped(), books::toString);
+        nodes.kill("client-stopped");
+        Trial.limit("seconds for 1,000 events beside a stopped subscriber", slowest / 1e9, 1);
+    }
+
+    private void awaitEvent(String subscriber, AtomicLong sent) throws Exception {
+        long before = sent.get();
+        await(() -> {
+            client.events().publish(TrialNode.TOPIC, sent.incrementAndGet());
+            return Long.parseLong(nodes.ask(subscriber, "event")) > before;
+        });
+    }
+}
