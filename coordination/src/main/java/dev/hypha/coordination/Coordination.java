@@ -71,8 +71,8 @@ public interface Coordination {
     /// @throws CoordinationException if a condition does not hold; then nothing was written
     long commit(List<Write> writes) throws InterruptedException;
 
-    /// Takes a lock. Waiters get it in the order of their requests. A lock is not reentrant. One that is taken inside
-    /// a distributed function is released when the function ends.
+    /// Takes a lock. Waiters get it in the order of their requests. A lock is not reentrant. One that is taken
+    /// inside a distributed function is released when the function ends.
     ///
     /// @param name a space, optionally followed by a slash and any text
     /// @param ttl how long the lock stays taken after this node has stopped renewing it; from 500 ms to one day

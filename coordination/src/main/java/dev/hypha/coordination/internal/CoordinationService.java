@@ -204,11 +204,13 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
     public void connectionsChanged(NodeId peer) {
         reconnected.add(peer);
         directory.connectionsChanged(peer);
+        server.ifPresent(Server::peersChanged);
         bus.connectionsChanged(peer);
     }
 
     @Override
     public void leave() {
+        bus.flush();
         background.close();
         claims.close()
                 .thenApply(_ -> true)

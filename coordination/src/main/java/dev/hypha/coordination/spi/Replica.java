@@ -14,8 +14,10 @@ public interface Replica<C, R> {
     ///
     /// @param index its position in the log; the commands of a batch share it
     /// @param command the command
+    /// @param ageNanos for how long this member has had the command at least; 0 is always safe. It does not
+    ///     affect the state, but lets a new leader count the time of the election against the TTL of locks
     /// @return its result
-    R apply(long index, C command);
+    R apply(long index, C command, long ageNanos);
 
     /// Converts a command for the log. May be called by any thread.
     ///

@@ -16,6 +16,7 @@ import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Spaces;
 import dev.hypha.core.NodeServices;
 import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -162,9 +164,7 @@ public final class NodeBus implements EventBus {
 
     public void received(PeerInfo from, Message.Event event) {
         table.find(event.flow().subscription())
-                .filter(target -> table.denial(
-                                from, "publish", target.subscriber().topic())
-                        .isEmpty())
+                .filter(target -> table.mayPublish(from, target.subscriber().topic()))
                 .ifPresent(target -> {
                     if (target.via().equals(exchange.self())) {
                         accept(from.hello().node(), event);
@@ -189,6 +189,13 @@ public final class NodeBus implements EventBus {
 
     public CompletableFuture<Reply> announced(PeerInfo from, Reply.Subscribers subscribers) {
         return table.announced(from, subscribers);
+    }
+
+    /// Waits up to a second for the last events, so that a program may publish and then close its runtime.
+    public void flush() {
+        for (int look = 0; look < 100 && statistics().stream().anyMatch(books -> books.waiting() > 0); look++) {
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+        }
     }
 
     public void connectionsChanged(NodeId peer) {

@@ -34,6 +34,9 @@ final class SubscriberTable {
     /// Changes of labels and policies take effect after this time.
     private static final long REVIEW_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// After this time the policy is asked again about a client that was not allowed to publish.
+    private static final long BARRED_NANOS = Duration.ofSeconds(30).toNanos();
+
     private final NodeServices node;
     private final Exchange exchange;
     private final Map<Long, Subscriber> own = new LinkedHashMap<>();
@@ -41,6 +44,7 @@ final class SubscriberTable {
     private final Map<NodeId, List<Subscriber>> told = new HashMap<>();
     private final Set<NodeId> reconnected = ConcurrentHashMap.newKeySet();
     private final Map<Long, String> refused = new HashMap<>();
+    private final Map<Barred, Long> barred = new ConcurrentHashMap<>();
     private long version;
     private long reviewedAt = System.nanoTime();
     private volatile boolean publishes;
@@ -49,6 +53,8 @@ final class SubscriberTable {
 
     /// A subscriber, and the node to which its events are sent.
     record Reachable(Subscriber subscriber, NodeId via) {}
+
+    private record Barred(NodeId client, String topic) {}
 
     private record Heard(PeerInfo from, Reply.Subscribers subscribers) {}
 
@@ -153,7 +159,7 @@ final class SubscriberTable {
                 .filter(each -> each.via().equals(exchange.self())
                         || (!peer.hello().runsCalls() && !each.via().equals(id) && isClient(each.via())))
                 .map(Reachable::subscriber)
-                .filter(each -> denial(peer, "publish", each.topic()).isEmpty())
+                .filter(each -> !barred.containsKey(new Barred(id, each.topic())))
                 .toList();
         Map<Long, String> reasons = new HashMap<>();
         Stream.ofNullable(heard.get(id))
@@ -168,8 +174,18 @@ final class SubscriberTable {
         return known != null && !known.from().hello().runsCalls();
     }
 
+    /// Decides about an event. A client that is refused stops seeing the topic's subscribers, and drops its events.
+    boolean mayPublish(PeerInfo from, String topic) {
+        boolean allowed = denial(from, "publish", topic).isEmpty();
+        if (!allowed) {
+            barred.put(new Barred(from.hello().node(), topic), System.nanoTime());
+            reconnected.add(from.hello().node());
+        }
+        return allowed;
+    }
+
     /// Asks the policy about a client. Workers may use all topics, because they forward for each other's clients.
-    Optional<String> denial(PeerInfo peer, String verb, String topic) {
+    private Optional<String> denial(PeerInfo peer, String verb, String topic) {
         return peer.hello().runsCalls()
                 ? Optional.empty()
                 : node.denial(Permission.CALL, peer.identity(), "dev.hypha.coordination." + verb + "." + topic);
@@ -222,6 +238,7 @@ final class SubscriberTable {
                 return;
             }
             reviewedAt = now;
+            barred.values().removeIf(since -> now - since > BARRED_NANOS);
             for (NodeId peer : List.copyOf(reconnected)) {
                 reconnected.remove(peer);
                 told.remove(peer);

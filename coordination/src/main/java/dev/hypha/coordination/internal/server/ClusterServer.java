@@ -16,6 +16,7 @@ import dev.hypha.core.NodeServices;
 import dev.hypha.spi.ServiceMetrics;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,9 @@ public final class ClusterServer implements Server {
     private static final Duration HURRIED = Duration.ofMillis(100);
     private static final Duration CALM = Duration.ofMillis(500);
 
+    /// Reports grow with the number of groups, so a member with many asks for them less often.
+    private static final Duration CALM_PER_GROUP = Duration.ofMillis(80);
+
     /// A wait is logged once it has lasted this long.
     private static final long SILENT_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -49,6 +55,8 @@ public final class ClusterServer implements Server {
     private final Roster roster;
     private final Steward steward;
     private final Founding founding;
+    private final AtomicLong peerChanges = new AtomicLong();
+    private final Set<Thread> repeating = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("hypha-coordination-", 1).factory());
     private volatile Optional<Charter> draft = Optional.empty();
@@ -112,8 +120,11 @@ public final class ClusterServer implements Server {
     /// Repeats a round, sooner if it returns true.
     private void repeat(Callable<Boolean> round) {
         String failure = "";
+        Duration calm = Collections.max(List.of(CALM, CALM_PER_GROUP.multipliedBy(settings.number("groups"))));
+        repeating.add(Thread.currentThread());
         while (!threads.isShutdown()) {
             boolean hurried = false;
+            long seen = peerChanges.get();
             try {
                 hurried = round.call();
                 failure = "";
@@ -125,8 +136,17 @@ public final class ClusterServer implements Server {
                 }
                 failure = e.toString();
             }
-            LockSupport.parkNanos((hurried ? HURRIED : CALM).toNanos());
+            if (!hurried && seen == peerChanges.get()) {
+                LockSupport.parkNanos(calm.minus(HURRIED).toNanos());
+            }
+            LockSupport.parkNanos(HURRIED.toNanos());
         }
+    }
+
+    @Override
+    public void peersChanged() {
+        peerChanges.incrementAndGet();
+        repeating.forEach(LockSupport::unpark);
     }
 
     private boolean follow() throws InterruptedException {

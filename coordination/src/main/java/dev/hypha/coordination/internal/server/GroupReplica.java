@@ -42,14 +42,14 @@ public final class GroupReplica implements Replica<Entry, Result> {
     }
 
     @Override
-    public Result apply(long index, Entry entry) {
+    public Result apply(long index, Entry entry, long ageNanos) {
         Result result;
         List<Runnable> answers;
         synchronized (this) {
             long before = state.now();
             result = state.apply(index, entry);
             if (state.now() != before) {
-                clock.applied(state.now(), System.nanoTime());
+                clock.applied(state.now(), System.nanoTime() - ageNanos);
             }
             nextExpiry = state.nextExpiry();
             if (entry.command() instanceof Command.Digest(long id)) {

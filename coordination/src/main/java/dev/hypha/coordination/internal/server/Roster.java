@@ -32,8 +32,8 @@ final class Roster {
         this.engine = engine;
     }
 
-    /// Asks all members, including this one, and passes their addresses to the engine. Returns whether all connected
-    /// nodes have answered.
+    /// Asks all members, including this one, and passes their addresses to the engine. Returns whether all
+    /// connected nodes have answered.
     boolean refresh() throws InterruptedException {
         Map<NodeId, CompletableFuture<Reply>> asked = directory.survey();
         reports.keySet().retainAll(asked.keySet());

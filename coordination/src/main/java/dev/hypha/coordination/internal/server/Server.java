@@ -22,6 +22,9 @@ public interface Server {
     /// @param coordination the node's own client
     default void start(Coordination coordination) {}
 
+    /// Reports that a node has connected or disconnected.
+    default void peersChanged() {}
+
     /// Hands the leadership of all groups to other members.
     default void leave() {}
 

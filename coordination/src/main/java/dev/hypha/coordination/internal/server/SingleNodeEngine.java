@@ -67,7 +67,7 @@ final class SingleNodeEngine implements ConsensusEngine {
             long position = ++index;
             return CompletableFuture.completedFuture(new Commit<>(
                     position,
-                    replica.apply(position, command),
+                    replica.apply(position, command, 0),
                     () -> List.of(new ProposalEvent.Acknowledged(member, ""))));
         }
 

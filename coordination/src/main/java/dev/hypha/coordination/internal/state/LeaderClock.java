@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Measures the time with which a leader stamps its entries. Not thread safe.
 ///
-/// A new leader continues from the last entry that it has applied, and adds the time since it applied it. That entry
+/// A new leader continues from the last entry that it has applied, and adds the time since it received it. That entry
 /// was stamped earlier, so the group's time may lag behind real time but never runs ahead. Therefore a lock never
 /// expires in the group before it has expired for its holder. No two machines' clocks are ever compared.
 public final class LeaderClock {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -78,12 +79,13 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         ByteBuffer commands = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         bytesSinceSnapshot.addAndGet(ENTRY_BYTES + (long) commands.remaining());
+        long age = transaction.getStateMachineContext() instanceof Long received ? System.nanoTime() - received : 0;
         List<R> results = new ArrayList<>();
         try {
             while (commands.hasRemaining()) {
                 byte[] command = new byte[commands.getInt()];
                 commands.get(command);
-                results.add(replica.apply(entry.getIndex(), replica.decode(command)));
+                results.add(replica.apply(entry.getIndex(), replica.decode(command), age));
             }
         } catch (RuntimeException e) {
             fail("entry " + entry.getIndex() + " cannot be applied: " + e);
@@ -99,6 +101,12 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         if (term != termStart.term()) {
             termStart = new TermStart(term, System.nanoTime());
         }
+    }
+
+    /// Called when a follower appends an entry.
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        return super.startTransaction(entry, role).setStateMachineContext(System.nanoTime());
     }
 
     TermStart termStart() {

@@ -43,9 +43,7 @@ final class RatisProperties {
 
     private static void times(RaftProperties properties, long election) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(election));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(2 * election));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(election));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(2 * election));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(election * 3 / 2)); // a follower may take twice this
         RaftServerConfigKeys.setStagingTimeout(properties, millis(Math.max(10_000, 6 * election)));
         // A leader that has lost its majority may be the only one that can win the next election.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(2 * election));

@@ -28,7 +28,8 @@ public final class RatisProvider implements ConsensusEngine.Provider {
         return new RatisEngine(context);
     }
 
-    /// Ratis would end the JVM if its port is taken, and also for an uncaught exception in any thread of the program.
+    /// Ratis would end the JVM if its port is taken, and also for an uncaught exception in any thread of the
+    /// program.
     private static synchronized void keepJvmAlive() {
         var own = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();

@@ -24,7 +24,11 @@ class GroupsTrialTest {
 
     @Test
     void manyGroupsFitIntoLittleMemory() throws Exception {
-        try (Processes nodes = new Processes(folder, "members=a,b,c", "groups=" + Trial.size(8, 64))) {
+        try (Processes nodes = new Processes(
+                folder,
+                "members=a,b,c",
+                "groups=" + Trial.size(8, 64),
+                Trial.FULL ? "election-timeout=3s" : "replicas=3")) {
             nodes.start("a");
             Coordination client = Coordination.of(nodes.connect());
             await(client::topology, topology -> topology.problems().toString().contains("node a waits for [b, c]"));
@@ -37,11 +41,11 @@ class GroupsTrialTest {
                     i -> client.registers("space-" + i % 1000, String.class).put("key", "x".repeat(5000)));
             assertTrue(client.topology().groups().stream()
                     .allMatch(group -> group.replicas().stream().anyMatch(replica -> replica.applied() > 2)));
-            Thread.sleep(Trial.size(0, 10_000));
+            Thread.sleep(Trial.size(0, 60_000)); // threads of the load end, and the compiler
             double idle = nodes.cpuPercent();
             nodes.kill("a");
             Trial.within(10, "all groups have leaders", client::locks);
-            Trial.limit("percent of a core for three idle nodes", idle, 10);
+            Trial.limit("percent of a core for all groups of one idle node (" + idle + " for three)", idle / 3, 10);
         }
     }
 

@@ -120,6 +120,10 @@ final class Processes implements AutoCloseable {
         await(() -> String.join("\n", children.get(name).log()), log -> log.contains(text));
     }
 
+    boolean runs(String name) {
+        return children.containsKey(name);
+    }
+
     Path folderOf(String name) {
         return folder.resolve(name);
     }

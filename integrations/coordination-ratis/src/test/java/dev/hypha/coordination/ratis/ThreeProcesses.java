@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +37,12 @@ abstract class ThreeProcesses {
         nodes.start("a", "b", "c");
         runtime = nodes.connect();
         client = Coordination.of(runtime);
+    }
+
+    /// A test that has failed may have left a node down.
+    @AfterEach
+    void startMissing() throws Exception {
+        nodes.start(Stream.of("a", "b", "c").filter(name -> !nodes.runs(name)).toArray(String[]::new));
     }
 
     @AfterAll
