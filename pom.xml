@@ -51,6 +51,8 @@
     <module>libraries/graph</module>
     <module>libraries/graph-rocksdb</module>
     <module>libraries/graph-console</module>
+    <module>libraries/rollout</module>
+    <module>libraries/rollout-console</module>
     <module>cli</module>
     <module>samples</module>
     <module>bench</module>
@@ -103,6 +105,8 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <spring.version>7.1.0</spring.version>
+    <spring-batch.version>6.1.0</spring-batch.version>
     <xz.version>1.12</xz.version>
     <zstd-jni.version>1.5.7-9</zstd-jni.version>
   </properties>

@@ -17,13 +17,14 @@ Usage: ./hypha COMMAND [ARGUMENTS]
   cert          check a node's own certificate, fetch it with a token, renew it
   policy        say who may do what: print a first policy, check one, test calls against it
   job           run graph jobs on a cluster: submit, list, status, logs, pause, resume, cancel, workers, master
+  plan          roll changes out to tenants in stages: submit, list, status, events, pause, resume, cancel, retry, rollback
   coordination  show the consensus groups of a cluster, compare their replicas, retire a member
   lock          list the locks of a cluster, and who waits for them
   register      read, write, list and watch registers
   topic         print the events of a topic
   bench         run the benchmarks (JMH)
   soak          disturb a cluster under load in rounds, and check after each that no call is unaccounted for
-  trial         run the fault scenarios of coordination at full length, on real processes
+  trial         run the fault scenarios of coordination and rollouts at full length, on real processes
   simulate      test the membership of a thousand simulated nodes with joins, losses, crashes and a partition
   lab           like soak, with real network faults in network namespaces (Linux, root)
   install       put Hypha into the local Maven repository, for projects of your own
@@ -207,6 +208,28 @@ continues without the command that submitted it: ls, status and logs show it. JO
 END
 }
 
+usage_plan() {
+    cat <<'END'
+Usage: ./hypha plan COMMAND --peer ENDPOINT [-o json] [OPTIONS]
+
+Rolls changes out to tenants in stages, and takes them back. docs/rollouts.md is the guide.
+
+  submit FILE     check a plan in YAML or JSON, and run it; --dry-run prints stages, locks and what would change
+  ls              list the plans
+  status PLAN     show each tenant's stage, and what it does or waits for
+  events PLAN     print its events; --follow waits for more
+  pause PLAN      pause after the current stage
+  resume PLAN     continue
+  cancel PLAN     end after the current stage, and keep the changes
+  retry PLAN      run the failed tasks again from their checkpoint, or --afresh
+  rollback PLAN   restore the previous configuration, the last wave and stage first
+  forget PLAN     delete a plan that has stopped
+
+PLAN is an id, or a name that is unique. Orders take --tenant NAME, and show progress unless --detach is given.
+./hypha plan COMMAND --help shows the options.
+END
+}
+
 usage_coordination() {
     cat <<'END'
 Usage: ./hypha coordination COMMAND --peer ENDPOINT [-o json] [OPTIONS]
@@ -270,6 +293,8 @@ if one fails. The build runs short forms of them. All together take about an hou
                   faults of disks and replicas
   manyGroups, membersComeAndGo, keysAndAuthority, revokedNode
                   groups, members and certificates
+  driverKilled, driverPaused, planPaused, planCancelled, planFailed, plansOfThreeNodes, consumerKilled, nodesAreReplaced
+                  rollouts
 END
 }
 
@@ -309,7 +334,7 @@ END
 usage_bench() {
     cat <<'END'
 Usage: ./hypha bench [NAME] [JMH ARGUMENTS]
-       ./hypha bench fan-out | observation | coordination
+       ./hypha bench fan-out | observation | coordination | rollout
        ./hypha bench graph-checkpoints [DIRECTORY [SCALE...]]
        ./hypha bench graph-processes DIRECTORY GRAPH...
 
@@ -327,6 +352,7 @@ peer or a limit in the same run, because only such ratios hold beyond this machi
   fan-out     a million calls at once, against the virtual-thread executor; no JMH, takes no arguments
   coordination
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls; no JMH
+  rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale; no JMH
   graph-checkpoints
               a graph job with checkpoints on a disk, against the same without, in turn; no JMH
   graph-processes

@@ -443,3 +443,35 @@ tests:
             exp_annotations:
               summary: "Node a has lost locks"
               description: "It paused or had no quorum for longer than their TTL. Its log names them."
+
+  - name: HyphaRolloutFailed fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_rollout_tasks_failed_total{hypha_node_name="a"}'
+        values: "0 0 0 1x20"
+      - series: 'hypha_rollout_tasks_failed_total{hypha_node_name="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaRolloutFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "A task of a rollout has failed on node a"
+              description: "It waits for a retry or a rollback. See 'hypha plan ls'."
+
+  - name: HyphaRollbackFailed fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_rollout_rollbacks_failed_total{hypha_node_name="a"}'
+        values: "0 0 0 1x20"
+      - series: 'hypha_rollout_rollbacks_failed_total{hypha_node_name="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaRollbackFailed
+        exp_alerts:
+          - exp_labels: {severity: critical, hypha_node_name: a}
+            exp_annotations:
+              summary: "A rollback has stopped half way on node a"
+              description: "'hypha plan status' says what was restored."

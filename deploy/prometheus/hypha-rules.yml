@@ -296,3 +296,21 @@ groups:
         annotations:
           summary: "Node {{ $labels.hypha_node_name }} has lost locks"
           description: "It paused or had no quorum for longer than their TTL. Its log names them."
+
+  - name: hypha-rollouts
+    rules:
+      - alert: HyphaRolloutFailed
+        expr: increase(hypha_rollout_tasks_failed_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A task of a rollout has failed on node {{ $labels.hypha_node_name }}"
+          description: "It waits for a retry or a rollback. See 'hypha plan ls'."
+
+      - alert: HyphaRollbackFailed
+        expr: increase(hypha_rollout_rollbacks_failed_total[1h]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A rollback has stopped half way on node {{ $labels.hypha_node_name }}"
+          description: "'hypha plan status' says what was restored."

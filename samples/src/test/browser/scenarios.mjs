@@ -35,6 +35,25 @@ const scenarios = {
     await see("order 5 is paid");
   },
 
+  async plan() {
+    await page.goto(address.href);
+    await open("Plans");
+    await see("No plans yet");
+    const file = page.getByLabel("Plan, in YAML");
+    await file.fill((await file.inputValue()).replace("    health: none\n", "").replace("pool: 20", "pool: <i>20</i>, health: none")
+      .replace("pool: 50}}", "pool: 50, health: {type: http, instances: []}}}, {name: initech, wave: 3}"));
+    await press("Check");
+    await page.getByRole("cell", { name: "<i>20</i>" }).first().waitFor();
+    await inspect(page, "plan-check");
+    await press("Start");
+    await see("waits for wave 2 (globex: failed)");
+    await inspect(page, "plan-failed");
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "plan-phone");
+    await press("Roll back");
+    await see("2 rolled back");
+  },
+
   async stuck() {
     const path = [link("Shop.checkout is slow"), link("order-1"), link("Deepest running child: Shop.reserve")];
     await page.goto(address.href);

@@ -10,21 +10,13 @@ import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topic;
 import dev.hypha.local.LocalRuntime;
-import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
-import org.apache.ratis.util.FileUtils;
 
 /// Compares coordination with bare Ratis, etcd and one-way calls. Hypha and Ratis each have three servers and a
 /// client in this JVM, connected over loopback, with their logs in the temporary folder.
@@ -33,11 +25,10 @@ public final class CoordinationSpeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Semaphore ARRIVED = new Semaphore(0);
 
-    private final Path folder;
-    private final Map<String, ClusterRuntime> nodes = new TreeMap<>();
+    private final RaftNodes nodes;
 
-    private CoordinationSpeed(Path folder) {
-        this.folder = folder;
+    private CoordinationSpeed(RaftNodes nodes) {
+        this.nodes = nodes;
     }
 
     @DistributedFunction
@@ -48,16 +39,15 @@ public final class CoordinationSpeed {
     public static void main(String[] arguments) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
         singleNode();
-        CoordinationSpeed speed = new CoordinationSpeed(Files.createTempDirectory("hypha-bench"));
-        Stream.of("a", "b", "c").forEach(speed::start);
-        try (ClusterRuntime client =
-                ClusterRuntime.builder().client().peers(speed.endpoints()).start()) {
+        try (RaftNodes nodes = new RaftNodes();
+                ClusterRuntime client = ClusterRuntime.builder()
+                        .client()
+                        .peers(nodes.endpoints())
+                        .start()) {
+            CoordinationSpeed speed = new CoordinationSpeed(nodes);
             speed.events(client);
             speed.consensus(Coordination.of(client).within(MINUTE));
             speed.failover(Coordination.of(client).within(MINUTE));
-        } finally {
-            speed.nodes.values().forEach(ClusterRuntime::kill);
-            FileUtils.deleteFully(speed.folder);
         }
         System.exit(0); // threads of Ratis' client would linger for a minute
     }
@@ -74,29 +64,8 @@ public final class CoordinationSpeed {
         }
     }
 
-    private void start(String name) {
-        nodes.put(
-                name,
-                ClusterRuntime.builder()
-                        .node(name)
-                        .listen("tcp://127.0.0.1:0")
-                        .peers(endpoints())
-                        .coordination(Map.of(
-                                "algorithm",
-                                "raft",
-                                "members",
-                                "a,b,c",
-                                "folder",
-                                folder.resolve(name).toString()))
-                        .start());
-    }
-
-    private List<Endpoint> endpoints() {
-        return nodes.values().stream().flatMap(node -> node.endpoint().stream()).toList();
-    }
-
     private void events(ClusterRuntime client) throws Exception {
-        ClusterRuntime receiver = nodes.values().iterator().next();
+        ClusterRuntime receiver = nodes.get("a");
         Topic<String> topic = Topic.everyone("bench", String.class);
         EventBus bus = Coordination.of(client).events();
         Placement there = Placement.onNode(receiver.self().id());
@@ -119,7 +88,7 @@ public final class CoordinationSpeed {
         Registers<String> registers = coordination.registers("bench", String.class);
         InTurns.Action write = () -> registers.put("key", VALUE);
         InTurns.Action lock = () -> coordination.lock("bench", MINUTE, MINUTE).close();
-        try (BareRatis ratis = new BareRatis(folder)) {
+        try (BareRatis ratis = new BareRatis(nodes.folder())) {
             InTurns.compare("(warm-up)", 8, write, () -> ratis.write(VALUE));
             InTurns.compare("write / Ratis", 1, write, () -> ratis.write(VALUE));
             InTurns.compare("64 writers / Ratis", 64, write, () -> ratis.write(VALUE));
@@ -132,7 +101,7 @@ public final class CoordinationSpeed {
             InTurns.compare("lock and release / one write of Ratis", 1, lock, () -> ratis.write(VALUE));
         }
         try (Etcd etcd = new Etcd()) {
-            if (etcd.start(folder)) {
+            if (etcd.start(nodes.folder())) {
                 InTurns.compare("lock and release / etcd", 1, lock, etcd::lockAndUnlock);
             } else {
                 System.out.println("etcd is not installed, so that comparison is skipped");
@@ -145,12 +114,12 @@ public final class CoordinationSpeed {
         for (int round = 0; round < 5; round++) {
             String leader = coordination.topology().leader().orElseThrow().name();
             long begun = System.nanoTime();
-            Thread killing = Thread.ofPlatform().start(Objects.requireNonNull(nodes.remove(leader))::kill);
+            Thread killing = Thread.ofPlatform().start(() -> nodes.kill(leader));
             Thread.sleep(200); // its connections are gone by now, and its threads take longer
             coordination.registers("bench", String.class).put("key", VALUE);
             millis.add((System.nanoTime() - begun) / 1_000_000);
             killing.join();
-            start(leader);
+            nodes.startAll();
             while (!coordination.check().consistent()) {
                 Thread.sleep(100);
             }

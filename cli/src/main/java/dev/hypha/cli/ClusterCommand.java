@@ -20,6 +20,11 @@ abstract class ClusterCommand extends Subcommand {
         client = new ClientOptions(surroundings.environment());
     }
 
+    /// Whether a flag or a variable names a node to connect to.
+    final boolean hasPeers() {
+        return client.hasPeers();
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         client.unknownVariables().forEach(warning -> err().println("hypha: " + warning));

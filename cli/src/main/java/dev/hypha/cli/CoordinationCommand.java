@@ -4,6 +4,8 @@ import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Subscription;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -23,13 +25,25 @@ abstract class CoordinationCommand extends ClusterCommand {
             defaultValue = "10s")
     private String answerTimeout = "10s";
 
+    private Optional<ClusterRuntime> connected = Optional.empty();
+
     CoordinationCommand(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
     final int run(ClusterRuntime runtime) throws InterruptedException {
-        return run(Coordination.of(runtime).within(ClientOptions.duration(answerTimeout)));
+        connected = Optional.of(runtime);
+        return run(Coordination.of(runtime).within(timeout()));
+    }
+
+    /// The client, while the command runs.
+    final ClusterRuntime runtime() {
+        return connected.orElseThrow();
+    }
+
+    final Duration timeout() {
+        return ClientOptions.duration(answerTimeout);
     }
 
     abstract int run(Coordination coordination) throws InterruptedException;

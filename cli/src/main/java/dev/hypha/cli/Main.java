@@ -3,6 +3,7 @@ package dev.hypha.cli;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobWish;
+import dev.hypha.rollout.RolloutException;
 import dev.hypha.security.SecurityRefusal;
 import java.util.List;
 import picocli.CommandLine;
@@ -39,6 +40,7 @@ public final class Main {
                 .add("policy", more -> policy(surroundings, more))
                 .add("job", more -> job(surroundings, more))
                 .add("coordination", more -> CoordinationCommands.coordination(surroundings, more))
+                .add("plan", more -> PlanCommands.all(surroundings, more))
                 .add("lock", more -> CoordinationCommands.lock(surroundings, more))
                 .add("register", more -> CoordinationCommands.register(surroundings, more))
                 .add("topic", more -> CoordinationCommands.topic(surroundings, more))
@@ -69,7 +71,8 @@ public final class Main {
         return all.setExecutionExceptionHandler((failure, command, _) -> {
             if (failure instanceof SecurityRefusal
                     || failure instanceof GraphException
-                    || failure instanceof CoordinationException) {
+                    || failure instanceof CoordinationException
+                    || failure instanceof RolloutException) {
                 command.getErr().println("hypha: " + failure.getMessage());
                 return FAILED;
             }

@@ -48,6 +48,8 @@ class ExamplesTest {
                                     "dev.hypha.observability",
                                     "dev.hypha.observability.micrometer",
                                     "dev.hypha.observability.prometheus",
+                                    "dev.hypha.rollout",
+                                    "dev.hypha.rollout.spi",
                                     "dev.hypha.security",
                                     "dev.hypha.security.authority",
                                     "dev.hypha.security.join",
@@ -65,6 +67,7 @@ class ExamplesTest {
                                     "java.nio.file",
                                     "java.time",
                                     "java.util",
+                                    "java.util.function",
                                     "java.util.random",
                                     "java.util.stream")
                             .map("import %s.*;"::formatted),

@@ -350,7 +350,43 @@ public final class HyphaMetrics {
                     "{event}",
                     "Copies of the events that this node has published, delivered or dropped.",
                     NODE,
-                    HyphaAttributes.DELIVERY));
+                    HyphaAttributes.DELIVERY),
+            metric(
+                    "hypha.rollout.tasks.active",
+                    GAUGE,
+                    "{task}",
+                    "Tasks of rollouts that this driver runs or rolls back.",
+                    NODE),
+            metric(
+                    "hypha.rollout.tasks.completed",
+                    COUNTER,
+                    "{task}",
+                    "Tasks of rollouts that have completed on this driver.",
+                    NODE),
+            metric(
+                    "hypha.rollout.tasks.failed",
+                    COUNTER,
+                    "{task}",
+                    "Tasks of rollouts that have failed on this driver.",
+                    NODE),
+            metric(
+                    "hypha.rollout.rollbacks.completed",
+                    COUNTER,
+                    "{task}",
+                    "Tasks that this driver has rolled back.",
+                    NODE),
+            metric(
+                    "hypha.rollout.rollbacks.failed",
+                    COUNTER,
+                    "{task}",
+                    "Rollbacks that have stopped half way on this driver.",
+                    NODE),
+            metric(
+                    "hypha.rollout.heartbeat.lag",
+                    GAUGE,
+                    "s",
+                    "How long the next heartbeat of this driver is overdue.",
+                    NODE));
 
     private HyphaMetrics() {}
 

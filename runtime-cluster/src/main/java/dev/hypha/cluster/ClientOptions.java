@@ -85,6 +85,13 @@ public final class ClientOptions {
         return builder(functions).forFewCalls().start();
     }
 
+    /// Whether a flag or a variable names a node to connect to.
+    ///
+    /// @return false if connecting would be refused for lack of one
+    public boolean hasPeers() {
+        return settings().get(ConfigKey.PEERS) != null;
+    }
+
     private ClusterRuntimeBuilder builder(Catalogue... functions) {
         Settings settings = settings();
         if (settings.get(ConfigKey.PEERS) == null) {

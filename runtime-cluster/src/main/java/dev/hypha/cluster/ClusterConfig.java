@@ -183,7 +183,10 @@ public record ClusterConfig(
         /// Returns the settings of the node's services.
         Map<String, String> forServices() {
             Map<String, String> forServices = new HashMap<>(settings);
-            forServices.keySet().removeIf(key -> !key.startsWith(CoordinationReader.PREFIX));
+            forServices
+                    .keySet()
+                    .removeIf(
+                            key -> !key.startsWith(CoordinationReader.PREFIX) && !key.startsWith(RolloutReader.PREFIX));
             return forServices;
         }
     }

@@ -6,6 +6,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.Catalogues;
 import dev.hypha.core.Node;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.NodeSpec;
 import dev.hypha.core.NodeSpec.NodeIdentity;
@@ -186,7 +187,7 @@ record ClusterStart(
         });
         @Nullable ClusterControl control = null;
         try {
-            startServices(node, services);
+            List<NodeService> configured = startServices(node, services);
             @Nullable Endpoint endpoint = wires.listen() == null ? null : node.listen(wires.listen());
             control = new ClusterControl(
                     node,
@@ -210,6 +211,7 @@ record ClusterStart(
             }
             ClusterRuntime runtime = new ClusterRuntime(node, control, endpoint, kept, this);
             operations.operateOn(runtime);
+            configured.forEach(each -> each.ready(runtime));
             return runtime;
         } catch (RuntimeException e) {
             node.kill();
@@ -221,16 +223,12 @@ record ClusterStart(
     }
 
     /// Starts the services that are configured. Those of a client start on first use.
-    private void startServices(Node node, Map<String, String> settings) {
+    private List<NodeService> startServices(Node node, Map<String, String> settings) {
         @Nullable Endpoint listen = settings.isEmpty() ? null : wires.listen();
         @Nullable Endpoint advertised = listen == null ? null : Advertised.of(wires.advertise(), listen);
         node.services()
                 .configure(new NodeServices.Environment(settings, wires.security(), host(listen), host(advertised)));
-        if (identity.runsCalls()) {
-            settings.keySet().stream()
-                    .map(key -> key.substring(0, key.indexOf('.')))
-                    .forEach(node.services()::get);
-        }
+        return identity.runsCalls() ? node.services().configured() : List.of();
     }
 
     private static String host(@Nullable Endpoint endpoint) {

@@ -57,6 +57,11 @@ enum ConfigKey {
     COORDINATION_SNAPSHOT_BYTES("coordination.snapshot-bytes", "16000000"),
     COORDINATION_CHECK_PERIOD("coordination.check-period", "60s"),
     COORDINATION_REPLACE_AFTER("coordination.replace-after", "300s"),
+    ROLLOUT_DRIVE("rollout.drive", "false"),
+    ROLLOUT_ALLOW("rollout.allow", ""),
+    ROLLOUT_SETTINGS("rollout.settings", ""),
+    ROLLOUT_TOKEN_FILE("rollout.token-file", ""),
+    ROLLOUT_TAKEOVER("rollout.takeover", "8s"),
     METRICS_LISTEN("metrics.listen", "off"),
     OTEL("otel", "global"),
     LOCAL_NODES("local.nodes", "1"),
@@ -107,12 +112,17 @@ enum ConfigKey {
 
     /// Whether several values may be given.
     boolean isList() {
-        return this == PEERS || this == DISCOVERY || this == TAINTS || this == COORDINATION_MEMBERS || isMap();
+        return this == PEERS
+                || this == DISCOVERY
+                || this == TAINTS
+                || this == COORDINATION_MEMBERS
+                || this == ROLLOUT_ALLOW
+                || isMap();
     }
 
     /// Whether its values have names, which follow the key: `labels.zone`.
     boolean isMap() {
-        return this == LABELS || this == RESOURCES || this == SETTINGS;
+        return this == LABELS || this == RESOURCES || this == SETTINGS || this == ROLLOUT_SETTINGS;
     }
 
     /// The option of a checkpoint store that the key sets, if any.

@@ -181,6 +181,7 @@ final class ConfigReader {
         settings.named(ConfigKey.SETTINGS)
                 .forEach((name, setting) -> said.put(Observing.SETTINGS + name, setting.single()));
         said.putAll(CoordinationReader.read(settings));
+        said.putAll(RolloutReader.read(settings));
         return new Observing(said);
     }
 

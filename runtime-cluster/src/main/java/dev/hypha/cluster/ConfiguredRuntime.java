@@ -2,11 +2,14 @@ package dev.hypha.cluster;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import dev.hypha.core.NodeServices;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.spi.RuntimeProvider;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -52,7 +55,24 @@ public final class ConfiguredRuntime implements RuntimeProvider {
                 config.identity().resources().forEach(node::resource);
             });
         }
-        return builder.start();
+        return withRollouts(builder.start(), config);
+    }
+
+    /// Passes the section `rollout` to the first node. Coordination stays in memory.
+    private static LocalRuntime withRollouts(LocalRuntime runtime, ClusterConfig config) {
+        Map<String, String> settings = new HashMap<>(config.observation().forServices());
+        settings.keySet().removeIf(key -> !key.startsWith(RolloutReader.PREFIX));
+        if (!settings.isEmpty()) {
+            settings.putAll(runtime.services().environment().settings());
+            runtime.services().configure(NodeServices.Environment.local(settings));
+            try {
+                runtime.services().configured().forEach(each -> each.ready(runtime));
+            } catch (RuntimeException e) {
+                runtime.close();
+                throw e;
+            }
+        }
+        return runtime;
     }
 
     private static List<String> localNames(ClusterConfig config) {

@@ -1,11 +1,17 @@
 package dev.hypha.core;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.transport.PeerInfo;
 
 /// A part of a node that another of Hypha's artifacts provides, such as coordination. It starts with the node if
 /// the configuration has a section of its name, and otherwise on first use. Not for applications.
 public interface NodeService {
+
+    /// Reports that the runtime has started. Only called for a service that is configured.
+    ///
+    /// @param runtime the runtime as its program sees it
+    default void ready(DistributedRuntime runtime) {}
 
     /// Receives a message from the same service on another node. Called on an event loop, so it must not block.
     ///

@@ -88,6 +88,18 @@ public final class NodeServices {
         environment = given;
     }
 
+    /// Returns the services that have settings, and starts them if necessary.
+    ///
+    /// @return in the order of their names
+    public List<NodeService> configured() {
+        return environment.settings().keySet().stream()
+                .map(key -> key.substring(0, key.indexOf('.')))
+                .distinct()
+                .sorted()
+                .map(this::get)
+                .toList();
+    }
+
     /// Returns a service, and starts it if necessary.
     ///
     /// @param name its name

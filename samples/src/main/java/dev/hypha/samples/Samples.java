@@ -2,6 +2,7 @@ package dev.hypha.samples;
 
 import dev.hypha.samples.billing.BillingSample;
 import dev.hypha.samples.quickstart.Quickstart;
+import dev.hypha.samples.rollout.RolloutSample;
 import dev.hypha.samples.workers.QuietLog;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,10 @@ public final class Samples {
             new Sample(
                     "billing", "an application: files, prices, failures, upgrades (see --help)", BillingSample::main),
             new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),
+            new Sample(
+                    "rollout",
+                    "a change goes to four tenants in waves, fails, and is rolled back",
+                    RolloutSample::main),
             new Sample("quickstart", "word count on three worker processes, as ./hypha quickstart", Quickstart::main));
 
     private Samples() {}

@@ -42,6 +42,18 @@ class SamplesTest {
     }
 
     @Test
+    void rolloutFailsInTheThirdWaveAndIsTakenBack() throws Exception {
+        Process sample = new ProcessBuilder(Program.of(Samples.class).command("rollout"))
+                .redirectErrorStream(true)
+                .start();
+        String printed = sample.inputReader().readAllAsString();
+        assertEquals(0, sample.waitFor(), printed);
+        assertTrue(
+                printed.contains("2 of 3 healthy at poll 3") && printed.contains("12 of 12 configurations are changed"),
+                printed);
+    }
+
+    @Test
     @Timeout(300)
     void locksLosesNoUpdate() throws Exception {
         Process sample = new ProcessBuilder(Program.of(Samples.class).command("locks"))

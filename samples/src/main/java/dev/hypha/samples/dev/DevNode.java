@@ -1,16 +1,22 @@
 package dev.hypha.samples.dev;
 
-import dev.hypha.cluster.NodeMain;
+import dev.hypha.cluster.NodeCommand;
 import dev.hypha.samples.workers.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
 
 /// A worker of a dev cluster. When its parent ends, even by `kill -9`, its standard input ends; it then deletes the
 /// cluster's temporary folder and halts.
 final class DevNode {
+    /// The worker that keeps locks and registers in its memory, and drives rollouts.
+    private static final String FIRST = "worker-1";
+
     private DevNode() {}
 
     /// Runs the worker.
@@ -20,8 +26,22 @@ final class DevNode {
         List<String> options = new ArrayList<>(List.of(arguments));
         Path folder = Path.of(options.removeLast());
         Thread.ofPlatform().daemon().name("parent").start(() -> endWithInput(folder));
-        options.addAll(List.of("--coordination", "algorithm=single", "--coordination", "members=worker-1"));
-        NodeMain.main(options.toArray(String[]::new));
+        Map<String, String> settings =
+                new HashMap<>(Map.of("HYPHA_COORDINATION_ALGORITHM", "single", "HYPHA_COORDINATION_MEMBERS", FIRST));
+        if (options.contains(FIRST)) {
+            settings.putAll(Map.of(
+                    "HYPHA_CHECKPOINT_STORE",
+                    "file",
+                    "HYPHA_CHECKPOINT_PATH",
+                    folder.resolve("plans").toString(),
+                    "HYPHA_ROLLOUT_DRIVE",
+                    "true",
+                    "HYPHA_ROLLOUT_ALLOW",
+                    folder + ",function:*",
+                    "HYPHA_ROLLOUT_SETTINGS",
+                    "folder=" + folder));
+        }
+        System.exit(new CommandLine(new NodeCommand(settings)).execute(options.toArray(String[]::new)));
     }
 
     private static void endWithInput(Path folder) {

@@ -5,19 +5,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Worker processes that keep their coordination by Raft in a temporary folder, and a client of them.
 public final class RaftWorkers implements AutoCloseable {
     private final Workers workers;
-    private final int count;
+    private final List<String> settings;
     private final Path folder;
     private final ClusterRuntime client;
 
-    private RaftWorkers(String cluster, int count) throws IOException, InterruptedException {
+    private RaftWorkers(String cluster, int count, List<String> more) throws IOException, InterruptedException {
         this.workers = Workers.of(WorkerMain.class, cluster);
-        this.count = count;
+        this.settings = new ArrayList<>(more);
+        settings.addAll(List.of(
+                "coordination.algorithm=raft", "coordination.expect=" + count, "coordination.election-timeout=500ms"));
         this.folder = Files.createTempDirectory("hypha-" + cluster);
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         for (int i = 1; i <= count; i++) {
@@ -33,15 +35,18 @@ public final class RaftWorkers implements AutoCloseable {
     }
 
     /// Starts the workers, and connects to them.
-    public static RaftWorkers start(String cluster, int count) throws IOException, InterruptedException {
-        return new RaftWorkers(cluster, count);
+    ///
+    /// @param settings more lines for their properties files
+    public static RaftWorkers start(String cluster, int count, String... settings)
+            throws IOException, InterruptedException {
+        return new RaftWorkers(cluster, count, List.of(settings));
     }
 
-    private String[] options(String name) {
-        return Stream.of(
-                        "algorithm=raft", "expect=" + count, "election-timeout=500ms", "folder=" + folder.resolve(name))
-                .map(setting -> "--coordination=" + setting)
-                .toArray(String[]::new);
+    private String[] options(String name) throws IOException {
+        return new String[] {
+            "--config=" + Files.write(folder.resolve(name + ".properties"), settings),
+            "--coordination=folder=" + folder.resolve(name)
+        };
     }
 
     public ClusterRuntime client() {
@@ -58,6 +63,11 @@ public final class RaftWorkers implements AutoCloseable {
 
     public void killAndRestart(String name) throws IOException, InterruptedException {
         named(name).killAndWait();
+        restart(name);
+    }
+
+    /// Starts a worker that has ended, with its folder and its port.
+    public void restart(String name) throws IOException, InterruptedException {
         workers.replace(named(name), options(name));
     }
 

@@ -101,6 +101,12 @@ class BrowserTest {
     }
 
     @Test
+    @Order(3)
+    void planIsCheckedFailsAndIsRolledBack() throws Exception {
+        run("plan");
+    }
+
+    @Test
     void allScreensWorkBehindAProxyInBothColoursAndOnAPhone() throws Exception {
         spawnShop();
         Coordination coordination = Coordination.of(client);

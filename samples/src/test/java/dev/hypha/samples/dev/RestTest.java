@@ -86,6 +86,7 @@ class RestTest {
         jobs();
         curl.await("/coordination", it -> it.at("/groups/0/leader").asText().equals("worker-1"));
         assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
+        plans();
         nodes();
 
         assertEquals(curl.described(), curl.used());
@@ -197,6 +198,41 @@ class RestTest {
                 curl.await(brief, it -> it.hasNonNull("result"))
                         .at("/progress/superstep")
                         .asInt());
+    }
+
+    private static void plans() throws Exception {
+        String file = """
+                name: rest
+                settings: {version: 2, health.instances: []}
+                stages: [{name: set, steps: [{type: set-configuration, target: "${folder}/${tenant}.json", set: {on: true}}]}]
+                tenants: [{name: good, settings: {health: none}}, {name: bad, wave: 2}, {name: late, wave: 3}]
+                """;
+        assertEquals(
+                "true",
+                curl.post("/plan-check", "--data-binary", file)
+                        .at("/tasks/0/stages/0/changes/0/after")
+                        .asText());
+        assertTrue(curl.expect(400, "POST", "/plans", "--data-binary", file.replace("${folder}", "/elsewhere"))
+                .toString()
+                .contains("rollout.allow"));
+        String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
+        String plan = "/plans/" + curl.post("/plans", keyed).get("id").asText();
+        assertEquals(plan, "/plans/" + curl.post("/plans", keyed).get("id").asText());
+        curl.await("/overview", it -> it.toString().contains("The plan rest waits for an order"));
+        assertEquals("bad", curl.get(plan + "?limit=1").at("/tasks/0/tenant").asText());
+        assertEquals("[\"late\"]", curl.post(plan + "/pause").get("tenants").toString());
+        curl.post(plan + "/resume");
+        curl.expect(409, "POST", plan + "/resume");
+        long before = curl.get(plan + "/events").get("next").asLong();
+        curl.post(plan + "/retry", "-d", "{\"afresh\": true}");
+        assertEquals(
+                "task_retried",
+                curl.get(plan + "/events?after=" + before).at("/events/0/kind").asText());
+        curl.post(plan + "/cancel", "-d", "{\"tenants\": [\"late\"]}");
+        curl.post(plan + "/rollback");
+        curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
+        curl.post(plan + "/forget");
+        curl.expect(404, "GET", plan);
     }
 
     private static void nodes() throws Exception {

@@ -1,0 +1,183 @@
+package dev.hypha.rollout.console;
+
+import dev.hypha.console.spi.ApiException;
+import dev.hypha.console.spi.ApiRequest;
+import dev.hypha.console.spi.ConsolePart;
+import dev.hypha.console.spi.Finding;
+import dev.hypha.console.spi.QueryParameter;
+import dev.hypha.console.spi.Route;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.rollout.Plan;
+import dev.hypha.rollout.PlanPreview;
+import dev.hypha.rollout.PlanStatus;
+import dev.hypha.rollout.PlanSummary;
+import dev.hypha.rollout.Retry;
+import dev.hypha.rollout.Rollout;
+import dev.hypha.rollout.RolloutEvent;
+import dev.hypha.rollout.RolloutException;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.Rollouts;
+import dev.hypha.security.Permission;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/// The routes of rollouts. A user needs the same rights for changes as a client of the cluster would.
+record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
+    private static final String WRITE = "dev.hypha.coordination.write.rollout";
+    private static final String CHECK = "dev.hypha.rollout.check";
+    private static final QueryParameter<String> TENANT =
+            QueryParameter.text("tenant", "A part of the tenant's name, in any letter case.");
+    private static final QueryParameter<Long> AFTER = QueryParameter.number(
+            "after", "The position of the last known event; -1 for the latest events.", -1, (1L << 53) - 1, 0);
+
+    record PlanList(List<PlanSummary> plans, int total) {}
+
+    record PlanEvents(List<RolloutEvent> events, long next) {}
+
+    record PlanOrder(Optional<List<String>> tenants, Optional<Boolean> afresh, Optional<Boolean> overwrite) {}
+
+    record OrderAccepted(List<String> tenants) {}
+
+    @FunctionalInterface
+    private interface Giving {
+        List<String> give(Rollout rollout, PlanOrder order) throws InterruptedException;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.get("/plans", "Lists the plans of rollouts, the latest first.")
+                        .query(QueryParameter.LIMIT)
+                        .answers(PlanList.class, translated(this::list)),
+                Route.post("/plans", "Starts a plan, in YAML or JSON.")
+                        .needs(Permission.CALL, WRITE)
+                        .body(String.class)
+                        .keyed()
+                        .answers(PlanSummary.class, translated(this::submit)),
+                Route.post("/plan-check", "Checks a plan, and returns what it would change.")
+                        .needs(Permission.CALL, CHECK)
+                        .body(String.class)
+                        .answers(PlanPreview.class, translated(request -> rollouts.preview(new Plan(request.text())))),
+                Route.get("/plans/{id}", "Returns the tasks of a plan with their stages.")
+                        .query(TENANT, QueryParameter.LIMIT)
+                        .answers(PlanStatus.class, translated(this::status)),
+                Route.get("/plans/{id}/events", "Returns the events of a plan.")
+                        .query(AFTER, QueryParameter.LIMIT)
+                        .answers(PlanEvents.class, translated(this::eventsOf)),
+                order("pause", "Pauses tasks after their current stage.", (rollout, _) -> rollout.pause()),
+                order("resume", "Continues paused tasks.", (rollout, _) -> rollout.resume()),
+                order("cancel", "Ends tasks, and keeps their changes.", (rollout, _) -> rollout.cancel()),
+                order(
+                        "retry",
+                        "Runs failed tasks again.",
+                        (rollout, order) ->
+                                rollout.retry(order.afresh().orElse(false) ? Retry.AFRESH : Retry.FROM_CHECKPOINT)),
+                order("rollback", "Restores the previous configuration.", (rollout, _) -> rollout.rollBack()),
+                Route.post("/plans/{id}/forget", "Deletes a plan that has stopped, with its snapshots.")
+                        .needs(Permission.CALL, WRITE)
+                        .answers(PlanSummary.class, translated(this::forget)));
+    }
+
+    private PlanList list(ApiRequest request) throws InterruptedException {
+        List<PlanSummary> all = rollouts.list();
+        return new PlanList(
+                all.stream().limit(request.get(QueryParameter.LIMIT)).toList(), all.size());
+    }
+
+    private PlanSummary submit(ApiRequest request) throws InterruptedException {
+        Rollout rollout = rollouts.submit(
+                new Plan(request.text()),
+                request.idempotencyKey().orElseGet(() -> UUID.randomUUID().toString()));
+        record(request, rollout, "submitted");
+        return rollout.status().plan();
+    }
+
+    /// If the limit leaves tasks out, it keeps those that run or need an order.
+    private PlanStatus status(ApiRequest request) throws InterruptedException {
+        PlanStatus all = rollouts.find(request.path("id")).status();
+        String part = request.get(TENANT).toLowerCase(Locale.ROOT);
+        Set<String> kept = all.tasks().stream()
+                .filter(task -> task.tenant().toLowerCase(Locale.ROOT).contains(part))
+                .sorted(Comparator.comparing(
+                        task -> task.state() == RolloutState.QUEUED || task.state() == RolloutState.ROLLBACK_QUEUED
+                                ? RolloutState.PAUSED
+                                : task.state()))
+                .limit(request.get(QueryParameter.LIMIT))
+                .map(PlanStatus.TenantStatus::tenant)
+                .collect(Collectors.toSet());
+        return new PlanStatus(
+                all.plan(),
+                all.tasks().stream()
+                        .filter(task -> kept.contains(task.tenant()))
+                        .toList(),
+                all.heartbeat());
+    }
+
+    private PlanEvents eventsOf(ApiRequest request) throws InterruptedException {
+        long after = request.get(AFTER);
+        long limit = request.get(QueryParameter.LIMIT);
+        List<RolloutEvent> all = rollouts.find(request.path("id")).events(after);
+        List<RolloutEvent> some = all.stream()
+                .skip(after < 0 ? Math.max(0, all.size() - limit) : 0)
+                .limit(limit)
+                .toList();
+        return new PlanEvents(
+                some, some.isEmpty() ? Math.max(0, after) : some.getLast().position());
+    }
+
+    private Route order(String verb, String summary, Giving giving) {
+        return Route.post("/plans/{id}/" + verb, summary)
+                .needs(Permission.CALL, WRITE)
+                .body(PlanOrder.class)
+                .answers(OrderAccepted.class, translated(request -> {
+                    PlanOrder order = request.body(PlanOrder.class);
+                    if (order.tenants().filter(List::isEmpty).isPresent()) {
+                        throw ApiException.Kind.INVALID.because(
+                                "tenants is empty; name some, or leave it out to mean all");
+                    }
+                    Rollout rollout = rollouts.find(request.path("id"))
+                            .only(order.tenants().orElse(List.of()).toArray(String[]::new));
+                    List<String> accepted =
+                            giving.give(order.overwrite().orElse(false) ? rollout.overwriting() : rollout, order);
+                    record(
+                            request,
+                            rollout,
+                            "ordered the " + verb + " of " + Finding.text(accepted.size(), "task") + " in");
+                    return new OrderAccepted(accepted);
+                }));
+    }
+
+    private PlanSummary forget(ApiRequest request) throws InterruptedException {
+        Rollout rollout = rollouts.find(request.path("id"));
+        PlanSummary last = rollout.status().plan();
+        rollout.forget();
+        record(request, rollout, "deleted");
+        return last;
+    }
+
+    private void record(ApiRequest request, Rollout rollout, String verb) {
+        events.add("plans/" + rollout.id(), request.user().identity() + " " + verb + " the plan " + rollout.id());
+    }
+
+    private static <T extends Record> Route.Handler<T> translated(Route.Handler<T> handler) {
+        return request -> {
+            try {
+                return handler.handle(request);
+            } catch (CoordinationException e) {
+                throw ApiException.Kind.UNAVAILABLE.because(String.valueOf(e.getMessage()));
+            } catch (RolloutException e) {
+                ApiException.Kind kind = switch (e.kind()) {
+                    case INVALID -> ApiException.Kind.INVALID;
+                    case UNKNOWN -> ApiException.Kind.NOT_FOUND;
+                    case REFUSED, FULL -> ApiException.Kind.CONFLICT;
+                    case NO_DRIVER -> ApiException.Kind.UNAVAILABLE;
+                };
+                throw kind.because(String.valueOf(e.getMessage()));
+            }
+        };
+    }
+}

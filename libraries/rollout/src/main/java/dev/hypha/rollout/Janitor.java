@@ -1,0 +1,130 @@
+package dev.hypha.rollout;
+
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.coordination.CoordinationException;
+import dev.hypha.coordination.Versioned;
+import dev.hypha.coordination.Write;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the space of rollouts from filling up. It deletes the oldest events, the remains of forgotten plans, and
+/// plans that ended long ago.
+final class Janitor implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
+    private static final long EVENT_BYTES_MAX = 12 << 20;
+    private static final int EVENT_BYTES = 250;
+    private static final int CHANGES_BETWEEN_SWEEPS = 5000;
+    private static final Duration KEPT = Duration.ofDays(30);
+
+    /// Tasks without a plan may belong to a submission that is under way.
+    private static final Duration SUBMISSION_MAX = Duration.ofHours(1);
+
+    private static final Set<RolloutState> FINAL =
+            Set.of(RolloutState.COMPLETED, RolloutState.CANCELLED, RolloutState.ROLLED_BACK);
+
+    private final Ledger ledger;
+    private final TaskStore store;
+    private final Semaphore wanted = new Semaphore(0);
+    private final Map<String, Instant> firstSeen = new HashMap<>();
+    private int changes;
+
+    Janitor(Ledger ledger, TaskStore store) {
+        this.ledger = ledger;
+        this.store = store;
+    }
+
+    void wake() {
+        wanted.release();
+    }
+
+    /// Only called by the term's thread.
+    void noteChange() {
+        if (++changes % CHANGES_BETWEEN_SWEEPS == 0) {
+            wake();
+        }
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                boolean unusedWoken = wanted.tryAcquire(10, TimeUnit.MINUTES);
+                Thread.sleep(Duration.ofSeconds(1)); // tasks that wait for a new driver come first
+                wanted.drainPermits();
+                try {
+                    sweep(Instant.now(), EVENT_BYTES_MAX);
+                } catch (CoordinationException | CheckpointException e) {
+                    LOG.warn("old plans and events are deleted later: {}", e.getMessage());
+                }
+            }
+        } catch (InterruptedException e) {
+            // the term has ended
+        }
+    }
+
+    void sweep(Instant now, long eventBytesMax) throws InterruptedException {
+        List<String> surplus = new ArrayList<>();
+        long bytes = 0;
+        for (RolloutEvent event : new EventFeed(ledger, "").after(0).reversed()) {
+            bytes += EVENT_BYTES
+                    + 2L * event.id().length()
+                    + event.details().toString().length();
+            if (bytes > eventBytesMax) {
+                surplus.add(Ledger.EVENTS + event.id());
+            }
+        }
+        ledger.delete(surplus.reversed());
+
+        Schedule schedule = Ledger.scheduleOf(ledger.states.list(Ledger.STATE));
+        for (PlanBook book : schedule.plans()) {
+            if (book.tasks().stream()
+                    .map(Versioned::value)
+                    .allMatch(task -> FINAL.contains(task.state())
+                            && task.times().endedAt().orElse(now).plus(KEPT).isBefore(now))) {
+                ledger.remove(book.plan());
+            }
+        }
+        firstSeen.keySet().retainAll(schedule.incomplete());
+        for (String plan : schedule.incomplete()) {
+            deleteRemains(
+                    plan,
+                    firstSeen
+                            .computeIfAbsent(plan, _ -> now)
+                            .plus(SUBMISSION_MAX)
+                            .isBefore(now));
+        }
+    }
+
+    private void deleteRemains(String plan, boolean abandoned) throws InterruptedException {
+        List<Versioned<TaskRecord>> tasks = ledger.tasks(plan);
+        if ((abandoned || tasks.stream().anyMatch(task -> task.value().sequence() > 1))
+                && ledger.states.get(Ledger.PLANS + plan).isEmpty()) {
+            if (tasks.stream().anyMatch(task -> task.value().runs())) {
+                wake(); // a retry came just before the plan was forgotten; it must release its locks first
+                ledger.commitEach(
+                        tasks.stream().filter(task -> task.value().runs()).toList(), this::failing, (_, _) -> {});
+                return;
+            }
+            store.forget(plan);
+            ledger.delete(ledger.events.list(Ledger.EVENTS + plan + "/").all().keySet());
+            ledger.delete(tasks.reversed().stream()
+                    .map(task -> Ledger.TASKS + task.value().id())
+                    .toList());
+        }
+    }
+
+    private List<Write> failing(Versioned<TaskRecord> task) {
+        TaskInput failure = new TaskInput.Failed(TaskMachine.due(task.value()).orElseThrow(), "its plan was forgotten");
+        return ledger.writes(
+                task.value().tenure(), TaskMachine.on(task.value(), failure, Instant.now()), task.unchanged());
+    }
+}

@@ -1,0 +1,140 @@
+package dev.hypha.rollout;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.rollout.internal.Document;
+import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.spi.Stage;
+import dev.hypha.spi.FileTrouble;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// What to change, for which tenants, in which order. A plan is immutable text, so later changes to what it was
+/// built from have no effect. A driver checks it when it is submitted; `docs/rollouts.md` lists the keys.
+///
+/// @param text YAML or JSON
+public record Plan(String text) {
+    static final int LENGTH_MAX = 3_000_000;
+
+    /// Checks the size.
+    public Plan {
+        if (text.length() > LENGTH_MAX) {
+            throw RolloutException.Kind.INVALID.because("a plan has at most " + LENGTH_MAX + " characters; split it");
+        }
+    }
+
+    /// Reads a plan from a file.
+    ///
+    /// @param file in UTF-8 or UTF-16
+    /// @return the plan
+    public static Plan read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            Document document = Document.of(in.readNBytes(4 * LENGTH_MAX));
+            Plan plan = new Plan(document.text());
+            if (document.charset().equals(StandardCharsets.ISO_8859_1)) {
+                throw RolloutException.Kind.INVALID.because(
+                        "the plan " + file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
+            }
+            return plan;
+        } catch (IOException e) {
+            throw RolloutException.Kind.INVALID.because("the plan " + file + " cannot be read: " + FileTrouble.of(e));
+        }
+    }
+
+    /// Begins a plan in code.
+    ///
+    /// @param name 1 to 64 of the characters `a-z A-Z 0-9 . _ -`
+    /// @return a builder
+    public static Builder named(String name) {
+        return new Builder(name);
+    }
+
+    /// Collects the parts of a plan, and copies each immediately.
+    public static final class Builder {
+        private final com.fasterxml.jackson.databind.node.ObjectNode plan = Texts.JSON.createObjectNode();
+
+        private Builder(String name) {
+            plan.put("name", name);
+        }
+
+        /// Limits how many tasks run at once.
+        ///
+        /// @param tasks 1 by default
+        /// @return this
+        public Builder maxConcurrency(int tasks) {
+            plan.put("max-concurrency", tasks);
+            return this;
+        }
+
+        /// Shares the limit with other plans.
+        ///
+        /// @param name the tasks of all plans with this queue count together
+        /// @return this
+        public Builder queue(String name) {
+            plan.put("queue", name);
+            return this;
+        }
+
+        /// Keeps other plans with the same lock waiting while this one runs.
+        ///
+        /// @param name something that the tenants share
+        /// @return this
+        public Builder lock(String name) {
+            plan.withArrayProperty("locks").add(name);
+            return this;
+        }
+
+        /// Sets a value for all tenants. It overrides the application's setting.
+        ///
+        /// @param name such as `version` or `health.path`
+        /// @param value a text, number, boolean or list
+        /// @return this
+        public Builder setting(String name, Object value) {
+            plan.withObjectProperty("settings").set(name, Texts.JSON.valueToTree(value));
+            return this;
+        }
+
+        /// Adds a stage for all tenants.
+        ///
+        /// @param stage the stage
+        /// @return this
+        public Builder stage(Stage stage) {
+            plan.withArrayProperty("stages").add(Texts.JSON.<JsonNode>valueToTree(stage));
+            return this;
+        }
+
+        /// Adds a tenant to the first wave.
+        ///
+        /// @param name its name
+        /// @return this
+        public Builder tenant(String name) {
+            return tenant(name, 1, Map.of());
+        }
+
+        /// Adds a tenant.
+        ///
+        /// @param name its name
+        /// @param wave it starts when all tenants of lower waves have completed
+        /// @param settings they override those of the plan
+        /// @return this
+        public Builder tenant(String name, int wave, Map<String, ?> settings) {
+            plan.withArrayProperty("tenants")
+                    .addObject()
+                    .put("name", name)
+                    .put("wave", wave)
+                    .set("settings", Texts.JSON.valueToTree(new TreeMap<>(settings)));
+            return this;
+        }
+
+        /// Completes the plan.
+        ///
+        /// @return the plan
+        public Plan build() {
+            return new Plan(plan.toString());
+        }
+    }
+}

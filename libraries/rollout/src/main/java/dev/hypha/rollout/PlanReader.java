@@ -1,0 +1,246 @@
+package dev.hypha.rollout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.rollout.internal.Document;
+import dev.hypha.rollout.internal.Parts;
+import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.spi.Options;
+import dev.hypha.rollout.spi.Stage;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Checks a plan on a driver, and turns it into what is stored. It reports all mistakes together.
+final class PlanReader {
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}");
+    private static final int TENANTS_MAX = 20_000;
+    private static final int STAGES_MAX = 50;
+    private static final int CONCURRENCY_MAX = 256;
+    private static final int PLAN_BYTES_MAX = 200_000;
+    private static final int TENANT_BYTES_MAX = 50_000;
+    private static final int LOCKS_MAX = 50;
+    private static final int LOCK_LENGTH_MAX = 600;
+
+    /// Estimates of what a task stores besides its assignment.
+    private static final int TASK_BYTES = 1000;
+
+    private static final int STAGE_BYTES = 180;
+
+    private final Parts parts;
+
+    /// Each mistake, with the tenants that have it.
+    private final Map<String, Set<String>> problems = new LinkedHashMap<>();
+
+    /// What a driver answers. Either the problems or the plan are empty.
+    record Checked(
+            List<String> problems,
+            Optional<PlanRecord> plan,
+            List<TaskRecord.Assignment> tasks,
+            Optional<PlanPreview> preview) {}
+
+    PlanReader(Parts parts) {
+        this.parts = parts;
+    }
+
+    /// Checks a plan.
+    ///
+    /// @param suffix the end of its id
+    /// @param application the driver's settings
+    Checked read(Plan plan, String suffix, Map<String, String> application) {
+        Optional<Checked> read = PlanTree.read(plan, this::problem)
+                .map(tree -> read(new Options("", tree, this::problem), suffix, application));
+        if (problems.isEmpty()) {
+            return read.orElseThrow();
+        }
+        int all = read.map(checked -> checked.tasks().size()).orElse(0);
+        List<String> lines = new ArrayList<>();
+        problems.forEach((text, tenants) -> lines.add(text
+                + (tenants.isEmpty() || tenants.size() == all
+                        ? ""
+                        : " (for " + tenants.iterator().next()
+                                + (tenants.size() > 1 ? " and " + (tenants.size() - 1) + " more" : "") + ")")));
+        return new Checked(lines, Optional.empty(), List.of(), Optional.empty());
+    }
+
+    private Checked read(Options root, String suffix, Map<String, String> application) {
+        String name = name(root, "name");
+        String id = name + "-" + suffix;
+        Map<String, Object> settings = new TreeMap<>(Comparator.comparing(Options::bare));
+        settings.putAll(application);
+        settings.putAll(Document.flatten(root.map("settings")));
+        PlanRecord typed = new PlanRecord(
+                id,
+                name,
+                Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                root.value("queue").isPresent() ? name(root, "queue") : id,
+                root.number("max-concurrency", 1, CONCURRENCY_MAX, 1),
+                root.texts("locks"),
+                settings,
+                stages(root),
+                0);
+        List<TaskRecord.Assignment> tasks = new ArrayList<>();
+        for (TaskRecord.Assignment each : tenants(root, id)) {
+            tasks.add(new TaskRecord.Assignment(
+                    id, each.tenant(), tasks.size(), each.wave(), each.settings(), checkSteps(typed, each)));
+        }
+        root.refuseUnknown();
+
+        Set<String> seen = new HashSet<>();
+        Set<String> locks = new TreeSet<>(typed.locks());
+        tasks.forEach(
+                task -> task.locks().stream().filter(lock -> !seen.add(lock)).forEach(locks::add));
+        long bytes = size(List.of(typed, locks), PLAN_BYTES_MAX, "stages and settings");
+        for (TaskRecord.Assignment task : tasks) {
+            bytes += size(task, TENANT_BYTES_MAX, "the settings of " + task.tenant())
+                    + TASK_BYTES
+                    + (long) STAGE_BYTES * typed.stages().size();
+        }
+        return new Checked(
+                List.of(),
+                Optional.of(new PlanRecord(
+                        id,
+                        name,
+                        typed.submitted(),
+                        typed.queue(),
+                        typed.maxConcurrency(),
+                        List.copyOf(locks),
+                        settings,
+                        typed.stages(),
+                        bytes)),
+                tasks,
+                Optional.empty());
+    }
+
+    private List<Stage> stages(Options root) {
+        List<Stage> stages = new ArrayList<>();
+        for (Options stage : elements(root, "stages", STAGES_MAX)) {
+            if (stage.value("type").isPresent()) {
+                stages.addAll(parts.createStages(stage));
+                continue;
+            }
+            Map<String, Object> health = stage.value("health").orElse("") instanceof String type && !type.isEmpty()
+                    ? Map.of("type", type)
+                    : stage.map("health");
+            stages.add(new Stage(
+                    name(stage, "name"),
+                    stage.list("steps").stream()
+                            .map(step -> mapOf(step, "type"))
+                            .toList(),
+                    health));
+            stage.refuseUnknown();
+        }
+        if (problems.isEmpty() && (stages.isEmpty() || stages.size() > STAGES_MAX)) {
+            root.problem("stages", "must result in 1 to " + STAGES_MAX + " stages, not " + stages.size());
+        }
+        stages.stream()
+                .filter(stage -> stage.steps().isEmpty())
+                .forEach(stage -> problem("stages[" + stage.name() + "].steps needs at least one step"));
+        refuseRepeated(root, "stages", stages.stream().map(Stage::name));
+        return stages;
+    }
+
+    private List<TaskRecord.Assignment> tenants(Options root, String plan) {
+        List<TaskRecord.Assignment> tenants = new ArrayList<>();
+        for (Options tenant : elements(root, "tenants", TENANTS_MAX)) {
+            tenants.add(new TaskRecord.Assignment(
+                    plan,
+                    name(tenant, "name"),
+                    0,
+                    tenant.number("wave", 0, TENANTS_MAX, 1),
+                    Document.flatten(tenant.map("settings")),
+                    List.of()));
+            tenant.refuseUnknown();
+        }
+        refuseRepeated(root, "tenants", tenants.stream().map(TaskRecord.Assignment::tenant));
+        tenants.sort(Comparator.comparingInt(TaskRecord.Assignment::wave));
+        return tenants;
+    }
+
+    /// Creates all steps and checks of a tenant, and returns its locks.
+    private List<String> checkSteps(PlanRecord plan, TaskRecord.Assignment tenant) {
+        Consumer<String> own = text ->
+                problems.computeIfAbsent(text, _ -> new LinkedHashSet<>()).add(tenant.tenant());
+        TenantPlan resolved = new TenantPlan(parts, plan, tenant, own);
+        Set<String> locks =
+                new LinkedHashSet<>(List.of("tenant " + tenant.tenant().toLowerCase(Locale.ROOT)));
+        var unusedVersion = resolved.version();
+        for (int stage = 0; stage < plan.stages().size(); stage++) {
+            var unusedCheck = resolved.health(stage);
+            for (int step = 0; step < plan.stages().get(stage).steps().size(); step++) {
+                locks.addAll(resolved.step(stage, step, "key", 0).step().touches());
+            }
+        }
+        if (locks.size() > LOCKS_MAX
+                || locks.stream()
+                        .anyMatch(lock -> lock.length() > LOCK_LENGTH_MAX
+                                || !UTF_8.newEncoder().canEncode(lock))) {
+            own.accept("the steps of a tenant may touch up to " + LOCKS_MAX + " things, with names of up to "
+                    + LOCK_LENGTH_MAX + " whole characters");
+        }
+        return List.copyOf(locks);
+    }
+
+    private List<Options> elements(Options root, String key, int max) {
+        List<?> list = root.list(key);
+        if (list.isEmpty() || list.size() > max) {
+            root.problem(key, "must have 1 to " + max + " elements, not " + list.size());
+            return List.of();
+        }
+        return IntStream.range(0, list.size())
+                .mapToObj(i -> new Options(key + "[" + i + "]", mapOf(list.get(i), "name"), this::problem))
+                .toList();
+    }
+
+    /// A single value is short for a map with one key.
+    private static Map<String, Object> mapOf(Object element, String key) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        (element instanceof Map<?, ?> given ? given : Map.of(key, element))
+                .forEach((name, value) -> map.put(name.toString(), value));
+        return map;
+    }
+
+    private static String name(Options options, String key) {
+        String name = options.text(key);
+        if (!name.isEmpty() && !NAME.matcher(name).matches()) {
+            options.problem(
+                    key,
+                    "must have 1 to 64 of the characters a-z A-Z 0-9 . _ - and begin with a letter or digit, was '"
+                            + Texts.cut(name, 80) + "'");
+        }
+        return name;
+    }
+
+    private static void refuseRepeated(Options root, String key, Stream<String> names) {
+        Set<String> seen = new HashSet<>();
+        names.filter(name -> !name.isEmpty() && !seen.add(name.toLowerCase(Locale.ROOT)))
+                .forEach(name -> root.problem(key, "has '" + name + "' twice"));
+    }
+
+    private int size(Object value, int max, String what) {
+        int bytes = Texts.json(value).getBytes(UTF_8).length;
+        if (bytes > max) {
+            problem(what + " take " + bytes + " bytes, and the limit is " + max);
+        }
+        return bytes;
+    }
+
+    private void problem(String text) {
+        problems.putIfAbsent(text, new LinkedHashSet<>());
+    }
+}

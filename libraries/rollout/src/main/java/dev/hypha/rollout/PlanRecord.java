@@ -1,0 +1,22 @@
+package dev.hypha.rollout;
+
+import dev.hypha.rollout.spi.Stage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// What the tasks of a plan share, as it is stored. It never changes.
+///
+/// @param queue the plan's own id, unless it shares its limit with other plans
+/// @param settings those of the application, overridden by those of the plan
+/// @param bytes an estimate of the room that the plan and its tasks can take
+record PlanRecord(
+        String id,
+        String name,
+        Instant submitted,
+        String queue,
+        int maxConcurrency,
+        List<String> locks,
+        Map<String, Object> settings,
+        List<Stage> stages,
+        long bytes) {}

@@ -1,0 +1,172 @@
+package dev.hypha.rollout;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.MemoryCheckpointStore;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Subscription;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.rollout.internal.AllowList;
+import dev.hypha.rollout.internal.Parts;
+import dev.hypha.rollout.spi.RolloutExtension;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/// Makes a node a candidate for running plans. One candidate of the cluster is elected; when it dies or pauses, the
+/// next one continues all tasks from their stored state. `rollout.drive` in a node's configuration does the same.
+///
+/// ```java
+/// RolloutDriver driver = RolloutDriver.builder(runtime)
+///         .checkpoints(FileCheckpointStore.open(Path.of("/shared/checkpoints")))
+///         .allow("https://*.shop.internal")
+///         .setting("health.path", "/actuator/info")
+///         .start();
+/// ```
+public final class RolloutDriver implements AutoCloseable {
+    private final Parts parts;
+    private final Map<String, String> settings;
+    private final RolloutService service;
+    private volatile Subscription candidacy = () -> {};
+
+    private RolloutDriver(Parts parts, Map<String, String> settings, RolloutService service) {
+        this.parts = parts;
+        this.settings = settings;
+        this.service = service;
+    }
+
+    /// Describes a driver.
+    ///
+    /// @param runtime a local runtime, or a node of a cluster with coordination; the driver ends with it
+    /// @return a builder
+    public static Builder builder(DistributedRuntime runtime) {
+        return new Builder(runtime);
+    }
+
+    PlanReader.Checked check(Plan plan, String suffix, boolean preview) {
+        PlanReader.Checked checked = new PlanReader(parts).read(plan, suffix, settings);
+        return !preview
+                ? checked
+                : new PlanReader.Checked(
+                        checked.problems(),
+                        checked.plan(),
+                        List.of(),
+                        checked.plan().map(valid -> new DryRun(parts, valid).of(checked.tasks())));
+    }
+
+    /// Interrupts the running steps, and lets the next candidate continue.
+    @Override
+    public void close() {
+        service.remove(this);
+        candidacy.close();
+    }
+
+    /// The settings of a driver. All drivers of a cluster should have the same.
+    public static final class Builder {
+        private final DistributedRuntime runtime;
+        private final List<String> allowed = new ArrayList<>();
+        private final Map<String, String> settings = new HashMap<>();
+        private final List<RolloutExtension> extensions = new ArrayList<>();
+        private Optional<CheckpointStore> store;
+        private Optional<Path> token = Optional.empty();
+        private Duration takeover = Duration.ofSeconds(8);
+
+        private Builder(DistributedRuntime runtime) {
+            this.runtime = runtime;
+            this.store = switch (runtime) {
+                case ClusterRuntime cluster -> cluster.checkpointStore();
+                case LocalRuntime local -> local.checkpointStore().or(() -> Optional.of(new MemoryCheckpointStore()));
+                default -> Optional.empty();
+            };
+        }
+
+        /// Sets the store for checkpoints and snapshots, which all drivers must share. The driver does not
+        /// close it.
+        ///
+        /// @param shared by default the runtime's store, or memory in a local runtime without one
+        /// @return this
+        public Builder checkpoints(CheckpointStore shared) {
+            store = Optional.of(shared);
+            return this;
+        }
+
+        /// Allows the built-in steps and checks to use something. By default they may use nothing.
+        ///
+        /// @param patterns such as `http://10.0.0.*`, `/etc/tenants`, `function:shop.*` or `nodes`
+        /// @return this
+        public Builder allow(String... patterns) {
+            allowed.addAll(List.of(patterns));
+            return this;
+        }
+
+        /// Sets a value of the application. Each plan gets a copy, which its own and its tenants' settings
+        /// override.
+        ///
+        /// @param name such as `health.path`
+        /// @param value its value
+        /// @return this
+        public Builder setting(String name, String value) {
+            settings.put(name, value);
+            return this;
+        }
+
+        /// Sets the bearer token for configuration over HTTP. Every allowed address may receive it.
+        ///
+        /// @param file read for each request
+        /// @return this
+        public Builder tokenFile(Path file) {
+            token = Optional.of(file);
+            return this;
+        }
+
+        /// Sets how long a driver may be silent before the next one takes over.
+        ///
+        /// @param ttl 8 s by default
+        /// @return this
+        public Builder takeover(Duration ttl) {
+            takeover = ttl;
+            return this;
+        }
+
+        /// Adds steps, checks, stores or factories, after those on the class path.
+        ///
+        /// @param extension registers them
+        /// @return this
+        public Builder extension(RolloutExtension extension) {
+            extensions.add(extension);
+            return this;
+        }
+
+        /// Stands for the office.
+        ///
+        /// @return the driver
+        /// @throws IllegalStateException if there is no store, or the node already has a driver
+        public RolloutDriver start() {
+            CheckpointStore shared = store.orElseThrow(
+                    () -> new IllegalStateException(
+                            "HYP-CONF-004 a driver of rollouts needs a checkpoint store that all drivers share; set checkpoint.store"));
+            Parts parts = new Parts(runtime, new AllowList(allowed), token);
+            ServiceLoader.load(RolloutExtension.class).forEach(each -> each.extend(parts));
+            extensions.forEach(each -> each.extend(parts));
+            RolloutService service = RolloutService.of(runtime);
+            RolloutDriver driver = new RolloutDriver(parts, Map.copyOf(settings), service);
+            service.add(driver);
+            Term.Tools tools = new Term.Tools(
+                    runtime, new Ledger(Coordination.of(runtime)), parts, new TaskStore(shared), service.metrics());
+            try {
+                driver.candidacy = Coordination.of(runtime)
+                        .stand(Ledger.OFFICE, takeover, office -> new Term(tools, office).run());
+            } catch (RuntimeException e) {
+                driver.close();
+                throw e;
+            }
+            return driver;
+        }
+    }
+}

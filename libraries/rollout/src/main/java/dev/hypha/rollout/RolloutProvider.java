@@ -1,0 +1,22 @@
+package dev.hypha.rollout;
+
+import dev.hypha.coordination.Coordination;
+import dev.hypha.core.NodeService;
+import dev.hypha.core.NodeServices;
+
+/// Connects rollouts to the configuration and the lifetime of a node. Applications do not use it.
+public final class RolloutProvider implements NodeService.Provider {
+    /// For [java.util.ServiceLoader].
+    public RolloutProvider() {}
+
+    @Override
+    public String name() {
+        return Ledger.SPACE;
+    }
+
+    @Override
+    public NodeService start(NodeServices node) {
+        Coordination unusedButStartedFirst = Coordination.of(node.runtime()); // so that it ends after the driver
+        return new RolloutService(node);
+    }
+}

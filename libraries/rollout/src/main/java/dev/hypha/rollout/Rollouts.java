@@ -1,0 +1,117 @@
+package dev.hypha.rollout;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Registers;
+import dev.hypha.coordination.Subscription;
+import dev.hypha.coordination.Versioned;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.SynchronousQueue;
+import java.util.function.Consumer;
+
+/// Submits and finds plans, on any node or client. Thread safe.
+///
+/// ```java
+/// Rollout rollout = Rollouts.of(runtime).submit(Plan.read(Path.of("plan.yaml")));
+/// if (rollout.await().plan().state() == RolloutState.FAILED) {
+///     rollout.rollBack();
+/// }
+/// ```
+public final class Rollouts {
+    private static final Duration CONSUMER_TTL = Duration.ofSeconds(8);
+
+    private final Ledger ledger;
+    private final Submission submission;
+
+    private Rollouts(DistributedRuntime runtime, Coordination coordination) {
+        this.ledger = new Ledger(coordination);
+        this.submission = new Submission(runtime, ledger);
+    }
+
+    /// Returns the rollouts of a cluster.
+    ///
+    /// @param runtime a local runtime, or a node or client of a cluster with coordination
+    /// @return an object that needs no closing
+    public static Rollouts of(DistributedRuntime runtime) {
+        return new Rollouts(runtime, Coordination.of(runtime));
+    }
+
+    /// Returns a view that waits for coordination for another time.
+    ///
+    /// @param timeout for each request
+    /// @return the view
+    public Rollouts within(Duration timeout) {
+        return new Rollouts(submission.runtime(), ledger.coordination.within(timeout));
+    }
+
+    /// Checks a plan, and queues its tasks. They continue without the caller.
+    ///
+    /// @param plan the plan
+    /// @return its handle
+    /// @throws RolloutException with all mistakes of the plan
+    public Rollout submit(Plan plan) throws InterruptedException {
+        return submit(plan, UUID.randomUUID().toString());
+    }
+
+    /// Submits a plan, unless the same text was submitted with the same key.
+    ///
+    /// @param plan the plan
+    /// @param key any text
+    /// @return the handle of the new or the earlier plan
+    public Rollout submit(Plan plan, String key) throws InterruptedException {
+        return new Rollout(ledger, submission.submit(plan, key));
+    }
+
+    /// Checks a plan, and finds out what it would change. This reads from the tenants' services, and writes
+    /// nothing.
+    ///
+    /// @param plan the plan
+    /// @return its stages, locks and changes
+    public PlanPreview preview(Plan plan) throws InterruptedException {
+        return submission.check(plan, "preview", true).preview().orElseThrow();
+    }
+
+    /// Finds a plan.
+    ///
+    /// @param plan its id, or its name if no other plan has it
+    /// @return its handle
+    public Rollout find(String plan) throws InterruptedException {
+        return new Rollout(ledger, ledger.plan(plan).value().id());
+    }
+
+    /// Lists the plans.
+    ///
+    /// @return the latest first
+    public List<PlanSummary> list() throws InterruptedException {
+        return Ledger.scheduleOf(ledger.states.list(Ledger.STATE)).plans().reversed().stream()
+                .map(PlanBook::summary)
+                .toList();
+    }
+
+    /// Passes the events of all plans to a consumer, in order. Of all nodes that use the name, one is elected. Its
+    /// position is stored after each event, so after a crash or an exception one event may come again: store
+    /// [RolloutEvent#id] together with the effect, and skip an id that is there.
+    ///
+    /// @param name the name of the consumer
+    /// @param consumer called on a thread of its own
+    /// @return ends the consumer when it is closed
+    public Subscription consume(String name, Consumer<RolloutEvent> consumer) {
+        Registers<Long> positions = ledger.coordination.registers(Ledger.SPACE, Long.class);
+        String key = "consumer/" + name;
+        return ledger.coordination.stand(Ledger.SPACE + "/" + key, CONSUMER_TTL, office -> {
+            SynchronousQueue<RolloutEvent> next = new SynchronousQueue<>();
+            try (Subscription _ = new EventFeed(ledger, "")
+                    .watch(
+                            positions.get(key).map(Versioned::value).orElse(0L),
+                            event -> EventFeed.handOver(next, event))) {
+                while (office.valid()) {
+                    RolloutEvent event = next.take();
+                    consumer.accept(event);
+                    positions.put(key, event.position(), office.condition());
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package dev.hypha.rollout;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A task as it is stored. Only [TaskMachine] changes it.
+///
+/// @param wish the order that takes effect at the end of the stage
+/// @param tenure present while it holds its locks and its slot
+/// @param reason why it has failed
+/// @param sequence the number of its last event
+record TaskRecord(
+        Assignment assignment,
+        RolloutState state,
+        Optional<TaskInput.Verb> wish,
+        Optional<Tenure> tenure,
+        Position position,
+        List<StageRecord> stages,
+        Memory memory,
+        PlanStatus.TaskTimes times,
+        String reason,
+        long sequence) {
+
+    /// The part that never changes.
+    ///
+    /// @param index its place in the plan; the tasks are sorted by wave
+    record Assignment(
+            String plan, String tenant, int index, int wave, Map<String, Object> settings, List<String> locks) {}
+
+    /// A place among the running tasks of a queue.
+    record Slot(String queue, int number) {}
+
+    /// Who runs the task.
+    record Tenure(Slot slot, String node, long token) {}
+
+    /// What runs next.
+    ///
+    /// @param attempt grows with each retry and rollback
+    /// @param step the number of the stage's steps stands for its health check and checkpoint
+    /// @param verified false until a retry has looked for conflicts
+    record Position(int attempt, int stage, int step, boolean verified, boolean overwrites) {
+        Position at(int nextStage, int nextStep) {
+            return new Position(attempt, nextStage, nextStep, verified, overwrites);
+        }
+    }
+
+    /// A stage of the task.
+    ///
+    /// @param begun how many of its steps may have changed something, in any attempt
+    record StageRecord(String name, int steps, int begun, RolloutState state, String health) {}
+
+    /// What the steps have stored.
+    ///
+    /// @param checkpoint the token of the driver whose checkpoint of the previous stage is the valid one
+    /// @param outputs present if the steps of the current stage have changed those of the checkpoint
+    /// @param untidy whether the store has pieces that the task no longer needs
+    record Memory(
+            Optional<Long> checkpoint,
+            Optional<Map<String, String>> outputs,
+            Map<String, String> notes,
+            boolean untidy) {}
+
+    String id() {
+        return plan() + "/" + tenant();
+    }
+
+    String plan() {
+        return assignment.plan();
+    }
+
+    String tenant() {
+        return assignment.tenant();
+    }
+
+    boolean runs() {
+        return state == RolloutState.RUNNING || state == RolloutState.ROLLING_BACK;
+    }
+
+    boolean waits() {
+        return state.isActive() && !runs();
+    }
+}

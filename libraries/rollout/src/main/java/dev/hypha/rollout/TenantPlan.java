@@ -1,0 +1,148 @@
+package dev.hypha.rollout;
+
+import dev.hypha.rollout.internal.HealthPoll;
+import dev.hypha.rollout.internal.Parts;
+import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.spi.Options;
+import dev.hypha.rollout.spi.Stage;
+import dev.hypha.rollout.spi.Step;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The stages of a plan for one tenant: replaces each `${name}` by its setting, and creates the steps and checks.
+final class TenantPlan {
+    private static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\{([^{}]*)}");
+    private static final int DEPTH_MAX = 8;
+    private static final int LENGTH_MAX = 1_000_000;
+    private static final String HEALTH = "health.";
+
+    private final Parts parts;
+    private final List<Stage> stages;
+    private final Consumer<String> problems;
+    private final Map<String, Object> settings = new HashMap<>();
+
+    /// The settings `health.*`, by their keys as typed.
+    private final Map<String, Object> health = new TreeMap<>(Comparator.comparing(Options::bare));
+
+    private int room;
+
+    record TimedStep(String type, Step step, Duration timeout) {}
+
+    /// Combines the settings. Later ones override earlier ones: the application's, the plan's, the tenant's.
+    TenantPlan(Parts parts, PlanRecord plan, TaskRecord.Assignment tenant, Consumer<String> problems) {
+        this.parts = parts;
+        this.stages = plan.stages();
+        this.problems = problems;
+        Stream.of(plan.settings(), tenant.settings(), Map.of("tenant", tenant.tenant(), "plan", plan.id()))
+                .forEach(source -> source.forEach((key, value) -> {
+                    settings.put(Options.bare(key), value);
+                    if (Options.bare(key).startsWith(HEALTH)) {
+                        health.put(key.substring(key.indexOf('.') + 1), value);
+                    } else if (Options.bare(key).equals("health")) {
+                        health.put("type", value);
+                    }
+                }));
+        Optional.ofNullable(settings.get("version")).ifPresent(version -> health.putIfAbsent("version", version));
+    }
+
+    Optional<String> version() {
+        return Optional.of(options("settings", Map.of("version", settings.getOrDefault("version", "")))
+                        .text("version", ""))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Texts.cut(text, 100));
+    }
+
+    TimedStep step(int stage, int index, String key, long token) {
+        settings.put("step.key", key);
+        settings.put("step.token", token);
+        String path = path(stage) + ".steps[" + index + "]";
+        Map<String, Object> given = stages.get(stage).steps().get(index);
+        Options options = options(path, given);
+        String type = options.text("type", "");
+        if (Options.bare(type).equals(Options.bare(HealthPoll.STEP))) {
+            Map<String, Object> own = new HashMap<>(given);
+            own.keySet().removeIf(each -> Options.bare(each).equals("type"));
+            if (Options.bare(health.getOrDefault("type", "").toString()).equals("none")) {
+                own.put("type", "http");
+            }
+            return new TimedStep(
+                    type, parts.createStep(type, healthOptions(path, own)), Duration.ofDays(30)); // its tries limit it
+        }
+        Duration usual = options("settings", Map.of("step.timeout", settings.getOrDefault("step.timeout", "10m")))
+                .duration("step.timeout", Duration.ofMinutes(10));
+        Duration timeout = options.duration("timeout", usual);
+        return new TimedStep(type, parts.createStep(type, options), timeout);
+    }
+
+    Optional<HealthPoll> health(int stage) {
+        return parts.createPoll(
+                healthOptions(path(stage) + ".health", stages.get(stage).health()));
+    }
+
+    private String path(int stage) {
+        return "stages[" + stages.get(stage).name() + "]";
+    }
+
+    private Options healthOptions(String path, Map<String, Object> own) {
+        Map<String, Object> all = new TreeMap<>(Comparator.comparing(Options::bare));
+        all.putAll(health);
+        all.putAll(own);
+        return options(path, all);
+    }
+
+    private Options options(String path, Map<String, Object> given) {
+        room = LENGTH_MAX;
+        return new Options(path, resolveAll(path, given, 0), problems);
+    }
+
+    private Map<String, Object> resolveAll(String path, Map<?, ?> given, int depth) {
+        Map<String, Object> resolved = new LinkedHashMap<>();
+        given.forEach((key, value) ->
+                resolved.put(resolve(path, key, depth).toString(), resolve(path + "." + key, value, depth)));
+        return resolved;
+    }
+
+    /// A value that is one reference keeps the type of its setting. `$${` stands for `${`.
+    private Object resolve(String path, Object value, int depth) {
+        room -= 1 + (value instanceof String text ? text.length() : 0);
+        if (value instanceof Map<?, ?> map) {
+            return resolveAll(path, map, depth);
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(each -> resolve(path, each, depth)).toList();
+        } else if (!value.toString().contains("${")) {
+            return value;
+        }
+        Matcher reference = REFERENCE.matcher(value.toString());
+        if (reference.matches() && reference.group(1).isEmpty()) {
+            return setting(path, reference.group(2), depth);
+        }
+        return reference.replaceAll(found -> Matcher.quoteReplacement(
+                found.group(1).isEmpty()
+                        ? setting(path, found.group(2), depth).toString()
+                        : found.group().substring(1)));
+    }
+
+    private Object setting(String path, String name, int depth) {
+        @Nullable Object value = settings.get(Options.bare(name));
+        if (value == null) {
+            problems.accept(path + " uses ${" + name + "}, which is not set; add it to 'settings', or write $${" + name
+                    + "} to keep the text");
+        } else if (depth > DEPTH_MAX || room < 0) {
+            problems.accept(path + " uses ${" + name + "}, which refers to itself or grows too large");
+        } else {
+            return resolve(path, value, depth + 1);
+        }
+        return "";
+    }
+}

@@ -1,0 +1,74 @@
+package dev.hypha.rollout.internal;
+
+import dev.hypha.rollout.spi.Options;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The addresses, functions and nodes that plans may use. Steps act with the rights of the driver's process, so
+/// whoever can submit a plan could otherwise write any of its files.
+///
+/// A pattern allows what it matches and everything below it. `*` stands for any text without a slash, and alone for
+/// everything.
+public final class AllowList {
+    private static final int ADDRESS_LENGTH_MAX = 500;
+
+    private final List<String> typed;
+    private final List<Pattern> patterns;
+
+    public AllowList(List<String> typed) {
+        this.typed = List.copyOf(typed);
+        this.patterns = typed.stream()
+                .map(each -> each.strip().replaceFirst("^(file:)?/+", "file:/").replaceFirst("/+$", ""))
+                .map(each -> Pattern.compile(Pattern.quote(each).replace("*", "\\E[^/]*\\Q") + "(/.*)?"))
+                .toList();
+    }
+
+    void check(Options options, String key, String subject) {
+        if (patterns.stream().noneMatch(pattern -> pattern.matcher(subject).matches())) {
+            options.problem(
+                    key, "uses " + subject + ", but rollout.allow of the driver has only " + typed + "; add it there");
+        }
+    }
+
+    /// Reads an address in its normal form, and checks it.
+    Optional<URI> address(Options options, String key, String text) {
+        try {
+            URI uri = text.startsWith("/") ? Path.of(text).toUri() : new URI(text.replace(" ", "%20"));
+            String path = Objects.requireNonNullElse(uri.getPath(), "");
+            String authority =
+                    Objects.requireNonNullElse(uri.getRawAuthority(), "").toLowerCase(Locale.ROOT);
+            if (authority.contains("@")) {
+                options.problem(
+                        key,
+                        "must not contain a user or password, because plans are stored and shown; use rollout.token-file");
+                return Optional.empty();
+            } else if (uri.isAbsolute()
+                    && !uri.isOpaque()
+                    && text.length() <= ADDRESS_LENGTH_MAX
+                    && !path.matches("(?s).*(/\\.\\.(/.*|;.*)?|\\\\.*)")) {
+                String start =
+                        uri.getScheme().toLowerCase(Locale.ROOT) + (authority.isEmpty() ? ":" : "://" + authority);
+                check(options, key, start + uri.normalize().getPath());
+                return Optional.of(new URI(start
+                        + uri.normalize().getRawPath()
+                        + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())));
+            }
+        } catch (URISyntaxException | InvalidPathException e) {
+            // reported below
+        }
+        if (!text.isEmpty()) {
+            options.problem(
+                    key,
+                    "must be a whole address without '..', such as http://host:8080/config or /etc/shop/app.properties, was '"
+                            + Texts.cut(text, 100) + "'");
+        }
+        return Optional.empty();
+    }
+}
