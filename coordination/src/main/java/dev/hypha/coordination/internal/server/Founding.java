@@ -26,12 +26,16 @@ final class Founding {
     /// A node keeps its agreement this long after the proposer has vanished, which may have stored the charter.
     private static final long AGREEMENT_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /// With `expect: 1`, a node looks for an existing cluster this long. At its start it has no connections yet.
+    private static final long SEARCH_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final String self;
     private final Set<NodeId> named;
     private final int expected;
     private final Function<List<String>, Charter> drafter;
     private @Nullable Charter draft;
     private long draftAt;
+    private @Nullable Long firstStepAt;
     private String waiting = "";
 
     /// Creates the part of one node.
@@ -73,13 +77,20 @@ final class Founding {
         if (draft != null && isObsolete(draft, drafts, now)) {
             draft = null;
         }
-        if (draft == null && expected > 0) {
+        if (draft == null && expected > 0 && !isSearching(now)) {
             draftAt = now;
             draft = choose(drafts, complete).orElse(null);
         }
         drafts.put(self, draft());
         return draft().filter(own -> proposer(own).equals(self)
                 && own.founders().stream().allMatch(each -> draft().equals(drafts.get(each))));
+    }
+
+    private boolean isSearching(long now) {
+        if (firstStepAt == null) {
+            firstStepAt = now;
+        }
+        return expected == 1 && named.isEmpty() && now - firstStepAt < SEARCH_NANOS;
     }
 
     private boolean isObsolete(Charter agreed, SortedMap<String, Optional<Charter>> drafts, long now) {

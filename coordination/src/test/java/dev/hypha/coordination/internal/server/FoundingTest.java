@@ -57,6 +57,13 @@ class FoundingTest {
     }
 
     @Test
+    void nodeThatMayFoundAloneFirstLooksForOthers() {
+        Founding founding = new Founding("a~1", Set.of(), 1, founders -> new Charter(1, founders, List.of()));
+        assertEquals(Optional.empty(), founding.on(List.of(), true, 0));
+        assertTrue(founding.on(List.of(), true, 2_000_000_000).isPresent());
+    }
+
+    @Test
     void nodeThatOnlyJoinsNeverFounds() {
         Founding founding = new Founding("a~1", Set.of(), 0, founders -> new Charter(1, founders, List.of()));
         assertEquals(Optional.empty(), founding.on(List.of(), true, 0));
