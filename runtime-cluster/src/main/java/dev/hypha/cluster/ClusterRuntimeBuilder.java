@@ -378,7 +378,7 @@ public final class ClusterRuntimeBuilder {
     /// @throws ConfigException if keys are unknown, or values are invalid or contradict each other
     public ClusterRuntimeBuilder coordination(Map<String, String> values) {
         Map<String, String> checked = CoordinationReader.read(values);
-        settings.services.keySet().removeIf(key -> key.startsWith(CoordinationReader.PREFIX));
+        settings.clearCoordination();
         settings.services.putAll(checked);
         return this;
     }

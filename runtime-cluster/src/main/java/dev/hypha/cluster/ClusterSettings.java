@@ -148,9 +148,18 @@ final class ClusterSettings {
                 .store()
                 .ifPresent(kind -> checkpoints(kind, config.checkpoints().options()));
         observation = Map.copyOf(config.observation().forListeners());
-        services.putAll(config.observation().forServices());
+        Map<String, String> configured = config.observation().forServices();
+        if (configured.containsKey(ConfigKey.COORDINATION_ALGORITHM.text())) {
+            clearCoordination();
+        }
+        services.putAll(configured);
         connectTimeout(network.connectTimeout());
         options = config.options();
+    }
+
+    /// The keys of this section are checked together, so two sources must not be mixed.
+    void clearCoordination() {
+        services.keySet().removeIf(key -> key.startsWith(CoordinationReader.PREFIX));
     }
 
     /// Refuses settings that contradict each other.

@@ -45,10 +45,14 @@ class ConfigProblemsTest {
                 "CRL",
                 "SECURITY_DIRECTORY",
                 "JOIN_TOKEN_FILE",
-                "CHECKPOINT_(?!STORE).*"
+                "CHECKPOINT_(?!STORE).*",
+                "COORDINATION_(ALGORITHM|FOLDER)",
+                "ROLLOUT_(ALLOW|TOKEN_FILE)"
             }) // any text is valid
     void badVariableIsNamed(ConfigKey key) throws IOException {
-        Path file = file("empty.yaml", "");
+        Path file = file(
+                "valid.yaml",
+                "coordination: {algorithm: raft, expect: 3, folder: raft}\nrollout: {drive: true}\ncheckpoint: {store: memory}");
         String message = assertThrows(
                         ConfigException.class, () -> ClusterConfig.load(file, Map.of(key.variable(), "<>")))
                 .getMessage();
