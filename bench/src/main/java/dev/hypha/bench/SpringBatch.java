@@ -15,6 +15,7 @@ import org.springframework.batch.core.step.builder.StepBuilder;
 import org.springframework.batch.infrastructure.item.ExecutionContext;
 import org.springframework.batch.infrastructure.repeat.RepeatStatus;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
@@ -48,6 +49,9 @@ final class SpringBatch implements AutoCloseable {
     }
 
     void run() throws Exception {
+        if (runs % 50 == 0) { // Spring Batch slows down as its tables grow
+            new JdbcTemplate(pool).execute("TRUNCATE batch_job_instance CASCADE");
+        }
         JobParameters parameters =
                 new JobParametersBuilder().addLong("run", ++runs).toJobParameters();
         JobExecution execution = repository.createJobExecution(

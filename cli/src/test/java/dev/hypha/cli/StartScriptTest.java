@@ -182,7 +182,7 @@ class StartScriptTest {
         assertEquals("quickstart", completed("qu"), "before any build");
         buildWithHelp();
 
-        assertEquals("completion console", completed("co"));
+        assertEquals("completion console coordination", completed("co"));
         assertEquals("label list ls", completed("node l"));
         assertEquals("--all --answer-timeout", completed("node ls --peer x --a"));
         assertEquals("--class-path", completed("dev --c"));

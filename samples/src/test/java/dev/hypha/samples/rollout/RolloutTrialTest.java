@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three processes with Raft, each a candidate for the driver. The build runs short forms; `./hypha trial` runs the
@@ -280,13 +281,14 @@ class RolloutTrialTest {
                                     Map.of("target", service.address() + "/config", "content", "version=2")))
                     .build());
             await(() -> fix.status().task("t").detail(), text -> text.contains("waits for the checkpoint store"));
-            workers.killAndRestart(driver());
+            workers.named(driver()).killAndWait();
             await(() -> count(fix, RolloutEvent.Kind.TASK_TAKEN_OVER) > 0);
             assertEquals("version=1", new String(service.configuration(), UTF_8));
             Files.move(
                     Files.createSymbolicLink(root.resolve("back"), away),
                     root.resolve("store"),
                     StandardCopyOption.ATOMIC_MOVE);
+            restartEnded(); // a node does not start without its store
             assertEnds(RolloutState.COMPLETED, fix);
 
             rollout.overwriting().retry(Retry.FROM_CHECKPOINT);
@@ -339,7 +341,7 @@ class RolloutTrialTest {
     }
 
     @Test
-    @org.junit.jupiter.api.condition.EnabledIfSystemProperty(
+    @EnabledIfSystemProperty(
             named = "hypha.trial",
             matches = "true",
             disabledReason = "RolloutsTest has the short form")
