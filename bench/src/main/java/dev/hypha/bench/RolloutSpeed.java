@@ -7,6 +7,7 @@ import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.FileCheckpointStore;
 import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Registers;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.rollout.Plan;
 import dev.hypha.rollout.Rollout;
@@ -89,17 +90,19 @@ public final class RolloutSpeed {
             rollout.await();
         };
         InTurns.Action run = running.apply(plan(1, STAGES * STEPS).tenant("t").build());
+        InTurns.Action staged = running.apply(plan(STAGES, STEPS).tenant("t").build());
+        Registers<Long> numbers = Coordination.of(nodes.get("a")).registers("bench", Long.class);
         try (RolloutDriver _ = drive();
-                SpringBatch spring = new SpringBatch(STAGES * STEPS)) {
+                SpringBatch spring = new SpringBatch(STAGES * STEPS, false);
+                SpringBatch durable = new SpringBatch(STAGES * STEPS, true)) {
             InTurns.compare("(warm-up)", 1, run, spring::run);
-            InTurns.compare("(warm-up)", 1, run, spring::run);
+            InTurns.compare("(warm-up)", 1, staged, durable::run);
             InTurns.compare("(warm-up)", 1, run, spring::run);
             InTurns.compare("20 empty steps in one stage / Spring Batch", 1, run, spring::run);
-            InTurns.compare(
-                    "20 empty steps in five stages / Spring Batch",
-                    1,
-                    running.apply(plan(STAGES, STEPS).tenant("t").build()),
-                    spring::run);
+            InTurns.compare("the same / Spring Batch with fsync", 1, run, durable::run);
+            InTurns.compare("the same / one write of a register", 1, run, () -> numbers.put("n", 1L));
+            InTurns.compare("20 empty steps in five stages / Spring Batch", 1, staged, spring::run);
+            InTurns.compare("the same / Spring Batch with fsync", 1, staged, durable::run);
         }
     }
 

@@ -19,18 +19,23 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/// A Spring Batch job of empty tasklet steps, on an embedded PostgreSQL with a pool of connections. The server keeps
-/// its embedded defaults, so unlike Raft it does not wait for the disk.
+/// A Spring Batch job of empty tasklet steps, on an embedded PostgreSQL with a pool of connections.
 final class SpringBatch implements AutoCloseable {
-    private final EmbeddedPostgres server = EmbeddedPostgres.builder()
-            .setServerConfig("listen_addresses", "127.0.0.1")
-            .start();
+    private final EmbeddedPostgres server;
     private final HikariDataSource pool = new HikariDataSource();
     private final SimpleJob job = new SimpleJob("empty");
     private final JobRepository repository;
     private long runs;
 
-    SpringBatch(int steps) throws Exception {
+    /// Starts the server.
+    ///
+    /// @param durable whether a commit waits for the disk, as Raft does; the embedded default does not
+    SpringBatch(int steps, boolean durable) throws Exception {
+        server = EmbeddedPostgres.builder()
+                .setServerConfig("listen_addresses", "127.0.0.1")
+                .setServerConfig("fsync", String.valueOf(durable))
+                .setServerConfig("synchronous_commit", String.valueOf(durable))
+                .start();
         pool.setDataSource(server.getPostgresDatabase());
         new ResourceDatabasePopulator(new ClassPathResource("org/springframework/batch/core/schema-postgresql.sql"))
                 .execute(pool);
