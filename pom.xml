@@ -407,7 +407,7 @@
           <version>3.12.0</version>
           <configuration>
             <skippedModules>processor,testkit,fuzz,cli,samples,bench,compatibility,bom</skippedModules>
-            <excludePackageNames>*.internal:dev.hypha.testkit.soak</excludePackageNames>
+            <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->
               <sourceFileExclude>**/?*Calls.java</sourceFileExclude>

@@ -69,7 +69,7 @@ abstract class RegisterCommand extends CoordinationCommand {
             Versioned<JsonNode> found = registers
                     .get(key())
                     .orElseThrow(() -> new IllegalStateException(
-                            "there is no register '" + key() + "'; 'hypha register ls SPACE' lists them"));
+                            "the space has no register '" + key() + "'; 'hypha register ls SPACE' lists them"));
             print(found, () -> out().println(DisplayText.line(found.value().toString())));
             return OK;
         }
