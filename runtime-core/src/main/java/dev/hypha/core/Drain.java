@@ -32,7 +32,7 @@ final class Drain {
         Set<Execution> all = new LinkedHashSet<>(others()); // now: handing calls back may let others end
         handedBack = executions.giveBack(each -> each instanceof RemoteExecution, node.draining());
         all.addAll(others());
-        all.removeIf(each -> each.hasEnded() && !each.isStarted());
+        all.removeIf(Drain::neverRan);
         running = List.copyOf(all);
         for (Execution each : running) {
             if (each instanceof RemoteExecution remote) {
@@ -69,10 +69,17 @@ final class Drain {
         return others;
     }
 
+    /// This can become true late: a call that arrives while the drain begins is refused by its event loop.
+    private static boolean neverRan(Execution execution) {
+        return execution.hasEnded() && !execution.isStarted();
+    }
+
     private DrainReport report() {
         int moved = executions.movedSoFar() - movedBefore;
-        int endedByThemselves =
-                (int) running.stream().filter(each -> !cut.contains(each)).count() - moved;
+        int endedByThemselves = (int) running.stream()
+                        .filter(each -> !cut.contains(each) && !neverRan(each))
+                        .count()
+                - moved;
         return new DrainReport(
                 node.id(),
                 Math.max(0, endedByThemselves),

@@ -71,11 +71,16 @@ class ResourceTest {
             assertEquals(
                     Failure.TimedOut.Phase.QUEUED,
                     assertInstanceOf(Failure.TimedOut.class, failure(late)).phase());
+            await(() -> runtime.tasks(A).size() == 1); // an ended call must not count as the next one
             JoinHandle<String> cancelled = runtime.spawn(WorkCalls.where().on(GPU));
             await(() -> runtime.tasks(A).size() == 2);
             cancelled.cancel();
             assertEquals(new Failure.Cancelled(false, false), failure(cancelled));
+            await(() -> runtime.tasks(A).size() == 1);
             JoinHandle<String> handedBack = runtime.spawn(WorkCalls.where().on(GPU));
+            await(() -> runtime.tasks(A).size() == 2);
+            // A call is listed before it is queued. The node reads this one only after it has done both.
+            assertEquals("a", runtime.spawn(WorkCalls.where()).join());
             await(() -> runtime.tasks(A).size() == 2);
             FutureTask<DrainReport> draining = new FutureTask<>(() -> runtime.drain(A));
             Thread.startVirtualThread(draining);
