@@ -1,5 +1,6 @@
 package dev.hypha.samples.dev;
 
+import static dev.hypha.testkit.coordination.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -166,6 +167,10 @@ class BrowserTest {
                         .toList()
                         .getLast());
 
+        // The commands may join through the restarted worker, which has no peers until the others find it.
+        await(
+                () -> dev.hypha("node", "ls"),
+                nodes -> Stream.of("worker-1", "worker-2", "worker-3").allMatch(nodes::contains));
         JsonNode progress = Curl.JSON
                 .readTree(dev.hypha("job", "status", "ranks", "-o", "json"))
                 .get("progress");
