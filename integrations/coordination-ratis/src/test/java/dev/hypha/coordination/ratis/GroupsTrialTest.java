@@ -45,8 +45,8 @@ class GroupsTrialTest {
             double idle = nodes.cpuPercent();
             nodes.kill("a");
             Trial.within(10, "all groups have leaders", client::locks);
-            // The goal is 10 for all three nodes, and it is still open: see docs/benchmarks.md.
-            Trial.limit("percent of a core for all groups of one idle node (" + idle + " for three)", idle / 3, 10);
+            // This goal is still open, so the full trial fails here: see docs/benchmarks.md.
+            Trial.limit("percent of a core for three idle nodes", idle, 10);
         }
     }
 
