@@ -54,6 +54,11 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>text</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

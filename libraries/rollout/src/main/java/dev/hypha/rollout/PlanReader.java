@@ -5,8 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.rollout.internal.Document;
 import dev.hypha.rollout.internal.Parts;
 import dev.hypha.rollout.internal.Texts;
-import dev.hypha.rollout.spi.Options;
 import dev.hypha.rollout.spi.Stage;
+import dev.hypha.text.Options;
+import dev.hypha.text.YamlValues;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class PlanReader {
     /// @param suffix the end of its id
     /// @param application the driver's settings
     Checked read(Plan plan, String suffix, Map<String, String> application) {
-        Optional<Checked> read = PlanTree.read(plan, this::problem)
+        Optional<Checked> read = YamlValues.read(plan.text(), "the plan", Plan.LENGTH_MAX, this::problem)
                 .map(tree -> read(new Options("", tree, this::problem), suffix, application));
         if (problems.isEmpty()) {
             return read.orElseThrow();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
+import dev.hypha.text.YamlValues;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +76,8 @@ class PlanReaderTest extends LocalDriver {
                         .map(change -> change.after().orElseThrow())
                         .toList());
         String json = Texts.JSON
-                .valueToTree(PlanTree.read(new Plan(PLAN), _ -> {}).orElseThrow())
+                .valueToTree(YamlValues.read(PLAN, "the plan", Plan.LENGTH_MAX, _ -> {})
+                        .orElseThrow())
                 .toPrettyString()
                 .replace("  ", "\t");
         for (byte[] saved : List.of(

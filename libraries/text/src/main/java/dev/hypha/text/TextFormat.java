@@ -63,7 +63,7 @@ public record TextFormat(
         }
     }
 
-    private static boolean flag(String text) {
+    static boolean flag(String text) {
         return switch (text) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;

@@ -1,6 +1,6 @@
 package dev.hypha.rollout.internal;
 
-import dev.hypha.rollout.spi.Options;
+import dev.hypha.text.Options;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;

@@ -1,9 +1,9 @@
 package dev.hypha.rollout.internal;
 
 import dev.hypha.rollout.spi.HealthCheck;
-import dev.hypha.rollout.spi.Options;
 import dev.hypha.rollout.spi.Step;
 import dev.hypha.rollout.spi.StepContext;
+import dev.hypha.text.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -3,7 +3,7 @@ package dev.hypha.rollout.internal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.rollout.spi.HealthCheck;
-import dev.hypha.rollout.spi.Options;
+import dev.hypha.text.Options;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -3,9 +3,9 @@ package dev.hypha.rollout.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.rollout.spi.ConfigurationStore;
-import dev.hypha.rollout.spi.Options;
 import dev.hypha.rollout.spi.Step;
 import dev.hypha.rollout.spi.StepContext;
+import dev.hypha.text.Options;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.hypha.rollout.spi;
 
+import dev.hypha.text.Options;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,7 +1,14 @@
-package dev.hypha.rollout;
+package dev.hypha.text;
 
-import dev.hypha.rollout.internal.Texts;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,37 +23,59 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/// Reads the text of a plan into maps, lists, texts, numbers and booleans. Tags create no objects.
-final class PlanTree {
+/// Reads YAML or JSON into maps, lists, texts, numbers and booleans. Tags create no objects.
+public final class YamlValues {
     private static final int DEPTH_MAX = 20;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?");
 
     private final Consumer<String> problems;
 
-    /// Aliases must not make the plan larger than it could be without them.
-    private long room = 2L * Plan.LENGTH_MAX;
+    /// Aliases must not make the file larger than it could be without them.
+    private long room;
 
-    private PlanTree(Consumer<String> problems) {
+    private YamlValues(int lengthMax, Consumer<String> problems) {
+        this.room = 2L * lengthMax;
         this.problems = problems;
     }
 
-    static Optional<Map<String, Object>> read(Plan plan, Consumer<String> problems) {
+    /// Reads a text that has keys and values.
+    ///
+    /// @param label names the text in messages
+    /// @param lengthMax the longest text that the caller accepts
+    /// @param problems receives each mistake
+    public static Optional<Map<String, Object>> read(
+            String text, String label, int lengthMax, Consumer<String> problems) {
         try {
             LoadSettings settings = LoadSettings.builder()
-                    .setLabel("the plan")
+                    .setLabel(label)
                     .setMaxAliasesForCollections(Integer.MAX_VALUE)
                     .build();
-            if (new Compose(settings).composeString(withoutTabs(plan.text())).orElse(null)
-                    instanceof MappingNode root) {
-                return Optional.of(new PlanTree(problems).map(root, 0));
+            if (new Compose(settings).composeString(withoutTabs(text)).orElse(null) instanceof MappingNode root) {
+                return Optional.of(new YamlValues(lengthMax, problems).map(root, 0));
             }
             problems.accept("it must have keys and values, such as 'name: faster-checkout'");
         } catch (YamlEngineException e) {
-            problems.accept("it is no YAML or JSON (within { } and [ ], put ${...} in quotes): " + Texts.of(e));
+            problems.accept("it is no YAML or JSON (within { } and [ ], put ${...} in quotes): "
+                    + String.valueOf(e.getMessage()).replaceFirst("(?s)^(.{400}).+", "$1..."));
         } catch (StackOverflowError e) {
             problems.accept("it is nested too deeply");
         }
         return Optional.empty();
+    }
+
+    /// Reads a file in UTF-8, UTF-16 or UTF-32. A file that is far too long is cut, but stays longer than
+    /// `lengthMax`.
+    ///
+    /// @throws java.nio.charset.CharacterCodingException if it has another encoding
+    public static String text(Path file, int lengthMax) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = TextEncoding.utf8(file, in, Optional.empty()).readNBytes(4 * lengthMax);
+            return bytes.length == 4 * lengthMax
+                    ? new String(bytes, UTF_8)
+                    : UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (TextException e) {
+            throw new CharacterCodingException();
+        }
     }
 
     /// JSON may be indented with tabs, which YAML refuses.
@@ -73,7 +102,7 @@ final class PlanTree {
         String text = scalar.getValue();
         if (text.equals("null") || text.equals("~")) {
             problems.accept(
-                    line(scalar) + " has null, which plans do not use; leave the key out, or put the word in quotes");
+                    line(scalar) + " has null, which is no value here; leave the key out, or put the word in quotes");
         } else if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
             return Boolean.valueOf(text);
         }

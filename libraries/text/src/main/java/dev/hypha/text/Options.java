@@ -1,4 +1,4 @@
-package dev.hypha.rollout.spi;
+package dev.hypha.text;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The options of one part of a plan. A wrong value is noted with its path, and a harmless one is returned, so that
-/// all mistakes of a plan are reported together. A key that nobody reads is a mistake too.
+/// The options of one part of a plan or job. A wrong value is noted with its path, and a harmless one is returned, so
+/// that all mistakes of a file are reported together. A key that nobody reads is a mistake too.
 ///
 /// Keys match regardless of letter case, hyphens and underscores. Not thread safe.
 public final class Options {
@@ -119,6 +119,16 @@ public final class Options {
         }
         problem(key, "must be a duration such as 500ms, 3s or 10m, up to 720h, was '" + text(key, "") + "'");
         return otherwise;
+    }
+
+    /// Reads yes or no, also as true, false, on and off.
+    public boolean flag(String key, boolean otherwise) {
+        try {
+            return TextFormat.flag(bare(text(key, Boolean.toString(otherwise))));
+        } catch (IllegalArgumentException e) {
+            problem(key, String.valueOf(e.getMessage()));
+            return otherwise;
+        }
     }
 
     private static Duration parse(String text) {
