@@ -3,10 +3,7 @@ package dev.hypha.graph;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.Failure;
-import dev.hypha.Outcome;
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.cluster.GraphKind;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.graph.internal.cluster.GraphPlan;
 import dev.hypha.graph.internal.cluster.Statuses;
@@ -19,8 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs graph jobs on the nodes of a runtime.
 ///
@@ -41,7 +36,6 @@ public final class GraphCluster {
     /// How long callers look for a master before they give up.
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private static final Logger LOG = LoggerFactory.getLogger(GraphCluster.class);
     private static final int REQUEST_LENGTH = 12;
 
     private GraphCluster() {}
@@ -78,30 +72,10 @@ public final class GraphCluster {
             throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
         GraphPlan plan = new GraphPlan(spec);
-        masterFor(runtime, master, plan.checkpoints());
+        master.ensure(plan.checkpoints());
         String request = submission.toString().replace("-", "").substring(0, REQUEST_LENGTH);
         return new SubmittedJob(
                 master, master.jobs(new MasterRequest.Submit(request, plan)).getFirst());
-    }
-
-    /// Ensures that there is a master. If a master was lost just now, the new one must find its records, wherever
-    /// the job keeps its checkpoints.
-    private static void masterFor(DistributedRuntime runtime, GraphMaster master, StoreSettings beside)
-            throws InterruptedException {
-        MasterClient.View view = master.settled();
-        Optional<MasterClient.Leader> leader = view.leader();
-        if (leader.isEmpty()) {
-            start(
-                    runtime,
-                    master,
-                    view.attended().filter(StoreSettings::isPermanent).orElse(beside));
-        } else if (beside.isPermanent() && !leader.get().settings().isPermanent()) {
-            LOG.warn(
-                    "the master on {} keeps its records of jobs in its memory, and not beside the job's checkpoints"
-                            + " in {}: if all nodes are lost, the job cannot be resumed",
-                    leader.get().node(),
-                    beside.text());
-        }
     }
 
     /// Starts a master on any node, if there is none.
@@ -116,7 +90,7 @@ public final class GraphCluster {
         StoreSettings wanted = GraphPlan.settings(settings);
         Optional<MasterClient.Leader> leader = master.settled().leader();
         if (leader.isEmpty()) {
-            start(runtime, master, wanted);
+            master.start(wanted);
             leader = master.look().leader();
         }
         Optional<MasterClient.Leader> other = leader.filter(it -> !it.settings().equals(wanted));
@@ -128,21 +102,6 @@ public final class GraphCluster {
                             + "; to have another one, stop all nodes that work for graph jobs, and start a master"
                             + " before the first job");
         }
-    }
-
-    private static void start(DistributedRuntime runtime, GraphMaster master, StoreSettings settings)
-            throws InterruptedException {
-        Outcome<Void> outcome = runtime.spawn(
-                        GraphKind.GRAPH.startMaster(settings).within(PATIENCE))
-                .outcome();
-        if (outcome instanceof Outcome.Failed<Void> failed) {
-            if (failed.failure() instanceof Failure.Threw threw) {
-                throw new GraphException(
-                        Kind.MASTER, "no master can be started with " + settings.text() + ": " + threw.message());
-            }
-            master.note(failed.failure().code() + " " + failed.failure().message());
-        }
-        master.ask(new MasterRequest.Workers());
     }
 
     /// Finds a job that was submitted before.

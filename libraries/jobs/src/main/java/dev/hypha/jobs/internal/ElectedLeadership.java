@@ -21,12 +21,14 @@ record ElectedLeadership(Hold office, Leadership terms) implements Leadership {
     private static final Duration TTL = Duration.ofSeconds(8);
 
     /// Waits for the office, if the node has replicated coordination. Returns empty if it is not elected.
-    static Optional<Leadership> seek(DistributedRuntime runtime, Leadership terms) throws InterruptedException {
+    static Optional<Leadership> seek(DistributedRuntime runtime, JobKind kind, Leadership terms)
+            throws InterruptedException {
         if (!Coordination.isReplicated(runtime)) {
             return Optional.of(terms);
         }
         try {
-            return Optional.of(new ElectedLeadership(Coordination.of(runtime).lock(OFFICE, TTL, TTL), terms));
+            String office = kind.name().equals("graph") ? OFFICE : OFFICE + "-" + kind.name();
+            return Optional.of(new ElectedLeadership(Coordination.of(runtime).lock(office, TTL, TTL), terms));
         } catch (CoordinationException e) {
             LOG.info("node {} is not elected to lead jobs: {}", runtime.self().id(), e.getMessage());
             return Optional.empty();

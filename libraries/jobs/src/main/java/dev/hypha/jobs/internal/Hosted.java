@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// belong to the node's runtime, not to its name, because a JVM may have nodes of several clusters, or a restarted
 /// node while calls of the previous one are still ending. Thread safe.
 public final class Hosted {
-    private static final Map<DistributedRuntime, Hosted> BY_RUNTIME = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<DistributedRuntime, Map<String, Hosted>> BY_RUNTIME =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private final AtomicBoolean leading = new AtomicBoolean();
     private final AtomicReference<@Nullable MasterTask> master = new AtomicReference<>();
@@ -26,8 +27,10 @@ public final class Hosted {
     /// The parts that a node hosts.
     ///
     /// @param runtime the node's own runtime, as its calls see it
-    public static Hosted by(DistributedRuntime runtime) {
-        return BY_RUNTIME.computeIfAbsent(runtime, _ -> new Hosted());
+    public static Hosted by(DistributedRuntime runtime, JobKind kind) {
+        return BY_RUNTIME
+                .computeIfAbsent(runtime, _ -> new ConcurrentHashMap<>())
+                .computeIfAbsent(kind.name(), _ -> new Hosted());
     }
 
     Optional<MasterTask> master() {

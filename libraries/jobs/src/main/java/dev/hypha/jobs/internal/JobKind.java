@@ -13,6 +13,10 @@ public interface JobKind {
     /// @param reading reads the answer
     record Question<A>(Call<A> call, Function<A, MasterAnswer> reading) {}
 
+    /// The name of the kind, such as `graph`. Each kind has its own master, records and slots under this name. So jobs
+    /// without an end do not take the slots of the others, and a master of an older release never sees a new kind.
+    String name();
+
     /// Sends a request to a master.
     Question<?> ask(MasterRequest request);
 

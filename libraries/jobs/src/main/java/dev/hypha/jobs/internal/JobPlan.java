@@ -5,6 +5,12 @@ public interface JobPlan {
     /// The name that the user has given to the job. Several jobs may have the same one.
     String name();
 
+    /// Whether the job may run for ever. Then its name identifies it: a second submission replaces its plan, and its
+    /// checkpoints outlive its record. Only drivers that it loses in quick succession count towards the limit.
+    default boolean isEndless() {
+        return false;
+    }
+
     /// The store of the job's checkpoints; [StoreSettings#IN_MEMORY] if it makes none.
     StoreSettings checkpoints();
 

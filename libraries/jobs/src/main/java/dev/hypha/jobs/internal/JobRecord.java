@@ -38,6 +38,16 @@ public record JobRecord(
         return new JobRecord(id, plan, JobState.RUNNING, attempt, attempt, submitted, Optional.empty());
     }
 
+    /// Resumes the job with another plan.
+    JobRecord again(JobPlan changed) {
+        return new JobRecord(id, changed, state, attempt, attemptsBefore, submitted, end).again();
+    }
+
+    /// The record of a job whose current driver works well, so that earlier ones no longer count.
+    JobRecord steady() {
+        return new JobRecord(id, plan, state, attempt, attempt - 1, submitted, end);
+    }
+
     /// The number of drivers since the job was submitted or resumed.
     int attempts() {
         return attempt - attemptsBefore;

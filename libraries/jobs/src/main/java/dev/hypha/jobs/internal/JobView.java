@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param attempt the number of its current driver, 0 for none yet
 /// @param news the driver's last report, if there was one
 /// @param end the job's outcome, if it has ended
+/// @param plan the job, if the messages of its kind include it
 public record JobView(
         String id,
         String name,
@@ -19,4 +20,5 @@ public record JobView(
         Instant submitted,
         int attempt,
         Optional<JobNews> news,
-        Optional<JobEnding> end) {}
+        Optional<JobEnding> end,
+        Optional<JobPlan> plan) {}

@@ -28,6 +28,9 @@ final class Master {
     /// The maximum number of drivers of a job, since it was submitted, or resumed after an end.
     static final int ATTEMPTS_MAX = 20;
 
+    /// How long the driver of an endless job must last until earlier drivers no longer count.
+    static final Duration STEADY = Duration.ofMinutes(1);
+
     /// The maximum number of ended jobs that are kept.
     static final int ENDED_MAX = 100;
 
@@ -41,11 +44,13 @@ final class Master {
         private final JobJournal journal = new JobJournal();
         private JobRecord record;
         private Instant heard;
+        private Instant driven;
         private @Nullable JobNews news;
 
         Job(JobRecord record, Instant now) {
             this.record = record;
             this.heard = now;
+            this.driven = now;
         }
 
         DriverId driver() {
@@ -60,7 +65,8 @@ final class Master {
                     record.submitted(),
                     record.attempt(),
                     Optional.ofNullable(news),
-                    record.end());
+                    record.end(),
+                    Optional.of(record.plan()));
         }
     }
 
@@ -118,14 +124,28 @@ final class Master {
 
     private MasterAnswer submit(String request, JobPlan plan, Instant now) {
         String id = id(plan, request);
-        Job job = jobs.get(id);
+        Job job = plan.isEndless() ? named(plan.name()).stream().findAny().orElse(null) : jobs.get(id);
         if (job == null) {
             job = new Job(new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty()), now);
             jobs.put(id, job);
             job.journal.add(now, "submitted");
             drive(job, now);
+        } else if (plan.isEndless() && !plan.equals(job.record.plan())) {
+            replace(job, plan, now);
         }
         return new MasterAnswer.Jobs(List.of(job.view()));
+    }
+
+    private void replace(Job job, JobPlan plan, Instant now) {
+        if (job.record.state() != JobState.PAUSED && !job.record.state().isEnd()) {
+            throw new JobException(
+                    Kind.JOB,
+                    "the job '" + plan.name() + "' is " + text(job.record.state())
+                            + "; pause it before you submit a change, or choose another name");
+        }
+        job.record = job.record.again(plan);
+        job.journal.add(now, "submitted again");
+        drive(job, now);
     }
 
     private void drive(Job job, Instant now) {
@@ -137,6 +157,7 @@ final class Master {
         }
         slots.release(job.record.id());
         job.record = job.record.driven();
+        job.driven = now;
         job.heard = now;
         job.news = null;
         job.journal.add(now, "driver " + job.record.attempt() + " is started");
@@ -158,14 +179,18 @@ final class Master {
         }
     }
 
+    private List<Job> named(String name) {
+        return jobs.values().stream()
+                .filter(each -> each.record.plan().name().equals(name))
+                .toList();
+    }
+
     private Job find(String wanted) {
         Job job = jobs.get(wanted);
         if (job != null) {
             return job;
         }
-        List<Job> named = jobs.values().stream()
-                .filter(each -> each.record.plan().name().equals(wanted))
-                .toList();
+        List<Job> named = named(wanted);
         List<Job> going =
                 named.stream().filter(each -> !each.record.state().isEnd()).toList();
         if (going.size() > 1) {
@@ -312,6 +337,12 @@ final class Master {
         nodes.lives(report.news().driver());
         job.heard = now;
         job.news = report.news();
+        if (job.record.plan().isEndless()
+                && job.record.attempts() > 1
+                && job.driven.plus(STEADY).isBefore(now)) {
+            job.record = job.record.steady();
+            effects.add(new MasterEffect.Save(job.record));
+        }
         job.journal.addAll(report.of().attempt(), report.from(), report.lines());
         slots.adopt(report.of(), report.execution(), report.news().workers());
         return new MasterAnswer.Noted(order(job.record.state()));

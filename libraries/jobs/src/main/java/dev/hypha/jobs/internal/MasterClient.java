@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Sends requests to the master, on whichever node it is. A request that gets no answer within [#ANSWER_TIMEOUT] is
 /// repeated, to the node that leads then: so every request may arrive twice. Thread safe.
@@ -31,6 +33,7 @@ public final class MasterClient {
     /// The maximum time to wait for known nodes that are not connected; they may be gone.
     private static final Duration MEETING = Duration.ofSeconds(3);
 
+    private static final Logger LOG = LoggerFactory.getLogger(MasterClient.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final DistributedRuntime runtime;
@@ -136,7 +139,7 @@ public final class MasterClient {
     }
 
     /// Records a possible reason for a missing answer. It is reported if there is no answer in the end.
-    public void note(String failure) {
+    private void note(String failure) {
         trouble = JobJournal.cut(failure);
     }
 
@@ -184,6 +187,38 @@ public final class MasterClient {
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    /// Starts a master if there is none.
+    ///
+    /// @param beside the store for its records, unless the nodes know a permanent one of an earlier master
+    /// @throws JobException if no master can be started
+    public void ensure(StoreSettings beside, Duration patience) throws InterruptedException {
+        View view = settled(patience);
+        Optional<Leader> leader = view.leader();
+        if (leader.isEmpty()) {
+            start(view.attended().filter(StoreSettings::isPermanent).orElse(beside), patience);
+        } else if (beside.isPermanent() && !leader.get().settings().isPermanent()) {
+            LOG.warn(
+                    "the master on {} keeps its records of jobs in its memory, and not beside the job's checkpoints"
+                            + " in {}: if all nodes are lost, the job cannot be resumed",
+                    leader.get().node(),
+                    beside.text());
+        }
+    }
+
+    /// Starts a master, and waits until one answers.
+    ///
+    /// @throws JobException if none does
+    public void start(StoreSettings settings, Duration patience) throws InterruptedException {
+        if (runtime.spawn(kind.startMaster(settings).within(patience)).outcome() instanceof Outcome.Failed<?> failed) {
+            if (failed.failure() instanceof Failure.Threw threw) {
+                throw new JobException(
+                        Kind.MASTER, "no master can be started with " + settings.text() + ": " + threw.message());
+            }
+            note(failed.failure().code() + " " + failed.failure().message());
+        }
+        ask(new MasterRequest.Workers(), patience);
     }
 
     /// Whether this node is connected to all nodes that it knows.

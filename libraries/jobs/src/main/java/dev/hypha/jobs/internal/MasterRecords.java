@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 /// Not thread safe.
 final class MasterRecords {
     private static final Logger LOG = LoggerFactory.getLogger(MasterRecords.class);
-    /// Has the name of the first kind of job, and must not change.
-    private static final String SCOPE = "graph-master/jobs";
+
     private static final String PART = "job";
 
     private final CheckpointStore store;
     private final StoreSettings settings;
     private final JobKind kind;
+    private final String scope;
     private final Leadership leadership;
     private final long term;
 
@@ -48,6 +48,7 @@ final class MasterRecords {
         this.store = store;
         this.settings = settings;
         this.kind = kind;
+        this.scope = kind.name() + "-master/jobs";
         this.leadership = leadership;
         this.term = leadership.begin();
     }
@@ -61,8 +62,8 @@ final class MasterRecords {
     /// @throws CheckpointException if the store fails: its records must not be taken for lost
     List<JobRecord> all() {
         List<JobRecord> records = new ArrayList<>();
-        for (String scope : store.scopes(SCOPE)) {
-            for (CheckpointKey key : store.list(scope)) {
+        for (String job : store.scopes(scope)) {
+            for (CheckpointKey key : store.list(job)) {
                 try {
                     store.load(key).map(kind::read).ifPresent(records::add);
                 } catch (CheckpointException e) {
@@ -78,8 +79,8 @@ final class MasterRecords {
         return records;
     }
 
-    private static CheckpointKey key(String job) {
-        return new CheckpointKey(SCOPE + "/" + job, 0, PART);
+    private CheckpointKey key(String job) {
+        return new CheckpointKey(scope + "/" + job, 0, PART);
     }
 
     /// Stores the given effects, and those that could not be stored before.
@@ -172,7 +173,7 @@ final class MasterRecords {
     /// Deletes the checkpoints of a forgotten job, as far as they are in this store. The job cannot be resumed,
     /// so nobody needs them.
     private void forget(String job, JobPlan plan) {
-        if (plan.checkpoints().equals(settings)) {
+        if (!plan.isEndless() && plan.checkpoints().equals(settings)) {
             try {
                 new CheckpointCatalog(store, plan.scope(job)).discardEverything();
             } catch (CheckpointException e) {

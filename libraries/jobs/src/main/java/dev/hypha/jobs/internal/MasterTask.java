@@ -57,13 +57,13 @@ public final class MasterTask {
     ///
     /// @param settings the store for records of jobs
     public static void lead(TaskContext task, JobKind kind, StoreSettings settings) throws InterruptedException {
-        Hosted here = Hosted.by(task.runtime());
+        Hosted here = Hosted.by(task.runtime(), kind);
         if (!here.beginLeading()) { // before a term begins, which would end that of the node's own master
             return;
         }
         try (CheckpointStore store = settings.open()) {
-            Optional<Leadership> elected =
-                    ElectedLeadership.seek(task.runtime(), new StoreLeadership(store, InstantSource.system()));
+            Optional<Leadership> elected = ElectedLeadership.seek(
+                    task.runtime(), kind, new StoreLeadership(store, kind, InstantSource.system()));
             if (elected.isEmpty()) {
                 return;
             }
@@ -80,8 +80,8 @@ public final class MasterTask {
     }
 
     /// Answers a request to a node, whether it leads or not.
-    public static MasterAnswer ask(TaskContext task, MasterRequest request) {
-        Hosted here = Hosted.by(task.runtime());
+    public static MasterAnswer ask(TaskContext task, JobKind kind, MasterRequest request) {
+        Hosted here = Hosted.by(task.runtime(), kind);
         return here.master().map(it -> it.answer(request)).orElseGet(() -> new MasterAnswer.Elsewhere(here.attends()));
     }
 

@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// It runs in a call, and ends with the call or when the node drains.
 public final class NodeHeartbeat {
-    /// The resource that defines how many workers a node can run; without it, one for each processor.
-    static final String SLOTS = "graph-slots";
+    /// After the kind's name, the resource that defines how many workers a node can run; without it, one for each
+    /// processor.
+    private static final String SLOTS = "-slots";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeHeartbeat.class);
     private static final Duration BEAT = Duration.ofMillis(500);
@@ -45,7 +46,7 @@ public final class NodeHeartbeat {
     /// Registers the node until the call is cancelled, or the node drains. Returns at once if the node already
     /// registers.
     public static void attend(TaskContext task, JobKind kind, StoreSettings settings) throws InterruptedException {
-        Hosted here = Hosted.by(task.runtime());
+        Hosted here = Hosted.by(task.runtime(), kind);
         if (here.beginAttendance(settings)) {
             try {
                 new NodeHeartbeat(task, kind, here).run();
@@ -98,7 +99,7 @@ public final class NodeHeartbeat {
     }
 
     private int slots() {
-        long slots = runtime.self().resource(SLOTS);
+        long slots = runtime.self().resource(kind.name() + SLOTS);
         return slots > 0
                 ? (int) Math.min(slots, Integer.MAX_VALUE)
                 : Runtime.getRuntime().availableProcessors();

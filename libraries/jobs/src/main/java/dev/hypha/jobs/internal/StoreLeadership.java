@@ -10,12 +10,12 @@ import java.util.List;
 /// atomic step, so no two masters have the same term.
 final class StoreLeadership implements Leadership {
     /// Has the name of the first kind of job, and must not change.
-    private static final String SCOPE = "graph-master/terms";
-
+    private final String scope;
     private final CheckpointStore store;
     private final InstantSource clock;
 
-    StoreLeadership(CheckpointStore store, InstantSource clock) {
+    StoreLeadership(CheckpointStore store, JobKind kind, InstantSource clock) {
+        this.scope = kind.name() + "-master/terms";
         this.store = store;
         this.clock = clock;
     }
@@ -23,16 +23,16 @@ final class StoreLeadership implements Leadership {
     /// If the store has no terms yet, the term is taken from the clock, because masters may not share a store.
     @Override
     public long begin() {
-        CheckpointCatalog terms = new CheckpointCatalog(store, SCOPE);
+        CheckpointCatalog terms = new CheckpointCatalog(store, scope);
         long term = terms.claim(Math.max(terms.nextNumber(), clock.millis()));
         List<CheckpointKey> old =
-                store.list(SCOPE).stream().filter(key -> key.number() < term).toList();
+                store.list(scope).stream().filter(key -> key.number() < term).toList();
         store.delete(old);
         return term;
     }
 
     @Override
     public boolean holds(long term) {
-        return store.list(SCOPE).stream().allMatch(key -> key.number() <= term);
+        return store.list(scope).stream().allMatch(key -> key.number() <= term);
     }
 }

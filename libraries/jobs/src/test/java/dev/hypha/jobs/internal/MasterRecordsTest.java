@@ -49,7 +49,10 @@ class MasterRecordsTest {
 
     private static MasterRecords begin(CheckpointStore in) {
         return new MasterRecords(
-                in, SETTINGS, PlainJob.KIND, new StoreLeadership(in, InstantSource.fixed(Instant.EPOCH)));
+                in,
+                SETTINGS,
+                PlainJob.KIND,
+                new StoreLeadership(in, PlainJob.KIND, InstantSource.fixed(Instant.EPOCH)));
     }
 
     private List<String> ids() {

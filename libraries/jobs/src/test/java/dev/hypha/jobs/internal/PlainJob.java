@@ -17,7 +17,7 @@ import java.util.Optional;
 ///
 /// @param name the job's name
 /// @param checkpoints the store of its checkpoints
-record PlainJob(String name, StoreSettings checkpoints) implements JobPlan {
+record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) implements JobPlan {
     /// Stores records; has no calls, as no nodes are needed.
     static final JobKind KIND = new Kind();
 
@@ -26,6 +26,10 @@ record PlainJob(String name, StoreSettings checkpoints) implements JobPlan {
 
     /// The end of a job.
     record Ending(JobState how, String failure) implements JobEnding {}
+
+    PlainJob(String name, StoreSettings checkpoints) {
+        this(name, checkpoints, false);
+    }
 
     static PlainJob of(String name) {
         return new PlainJob(name, StoreSettings.IN_MEMORY);
@@ -42,6 +46,11 @@ record PlainJob(String name, StoreSettings checkpoints) implements JobPlan {
     }
 
     private static final class Kind implements JobKind {
+        @Override
+        public String name() {
+            return "graph";
+        }
+
         @Override
         public Question<?> ask(MasterRequest request) {
             throw new UnsupportedOperationException();

@@ -58,7 +58,7 @@ public final class EngineFunctions {
     @DistributedFunction(name = "dev.hypha.graph.drive")
     static void drive(DriverId driver, JobSpec spec) throws InterruptedException {
         TaskContext task = TaskContext.current();
-        Hosted here = Hosted.by(task.runtime());
+        Hosted here = Hosted.by(task.runtime(), GraphKind.GRAPH);
         DriverReports reports = new DriverReports(driver, spec, task);
         try (DriverLink master = reports.link()) {
             if (here.enter(master)) {

@@ -18,6 +18,11 @@ public final class GraphKind implements JobKind {
     private GraphKind() {}
 
     @Override
+    public String name() {
+        return "graph";
+    }
+
+    @Override
     public Question<?> ask(MasterRequest request) {
         Call<GraphAnswer> call = switch (GraphRequest.of(request)) {
             case GraphRequest.OfClient it -> JobFunctionsCalls.serve(GraphRequest.PROTOCOL, it);

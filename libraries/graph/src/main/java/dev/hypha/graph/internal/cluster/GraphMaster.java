@@ -9,6 +9,7 @@ import dev.hypha.jobs.internal.JobJournal;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterClient;
 import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.jobs.internal.StoreSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,9 +69,22 @@ public final class GraphMaster {
         return client.look();
     }
 
-    /// Records a possible reason for a missing answer. It is reported if there is no answer in the end.
-    public void note(String failure) {
-        client.note(failure);
+    /// See [MasterClient#ensure].
+    public void ensure(StoreSettings settings) throws InterruptedException {
+        try {
+            client.ensure(settings, patience);
+        } catch (JobException e) {
+            throw Failures.of(e.getMessage());
+        }
+    }
+
+    /// See [MasterClient#start].
+    public void start(StoreSettings settings) throws InterruptedException {
+        try {
+            client.start(settings, patience);
+        } catch (JobException e) {
+            throw Failures.of(e.getMessage());
+        }
     }
 
     /// The reason why a job has not begun, if its log ends with one.

@@ -39,7 +39,7 @@ public final class JobFunctions {
     @DistributedFunction(name = "dev.hypha.graph.start-master", idempotent = true)
     static void startMaster(MasterSettings settings) {
         TaskContext task = TaskContext.current();
-        if (Hosted.by(task.runtime()).isLeading()) {
+        if (Hosted.by(task.runtime(), GraphKind.GRAPH).isLeading()) {
             return;
         }
         try {
@@ -90,12 +90,12 @@ public final class JobFunctions {
         TaskContext task = TaskContext.current();
         if (protocol != GraphRequest.PROTOCOL
                 && !(request instanceof GraphRequest.Who)
-                && Hosted.by(task.runtime()).isLeading()) {
+                && Hosted.by(task.runtime(), GraphKind.GRAPH).isLeading()) {
             return new GraphAnswer.Refused(Kind.MASTER.code() + " the master on " + task.node() + " speaks version "
                     + GraphRequest.PROTOCOL + " of its protocol, and was asked in version " + protocol
                     + "; use the same release everywhere");
         }
-        return GraphAnswer.of(MasterTask.ask(task, request.read()));
+        return GraphAnswer.of(MasterTask.ask(task, GraphKind.GRAPH, request.read()));
     }
 
     /// Registers this node with the master, repeatedly.
@@ -112,6 +112,8 @@ public final class JobFunctions {
     /// @param order the order
     @DistributedFunction(name = "dev.hypha.graph.order", idempotent = true)
     static void order(DriverId driver, DriverOrder order) {
-        Hosted.by(TaskContext.current().runtime()).driver(driver).ifPresent(link -> link.take(order));
+        Hosted.by(TaskContext.current().runtime(), GraphKind.GRAPH)
+                .driver(driver)
+                .ifPresent(link -> link.take(order));
     }
 }

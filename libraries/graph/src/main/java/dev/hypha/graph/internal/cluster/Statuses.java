@@ -6,6 +6,7 @@ import dev.hypha.graph.WorkerStatus;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.NodeSlots;
+import java.util.Optional;
 
 /// Converts what a master knows of jobs and nodes to what users of graph jobs see, and back.
 public final class Statuses {
@@ -30,7 +31,8 @@ public final class Statuses {
                 status.submitted(),
                 status.news().attempt(),
                 GraphNews.known(status.news()),
-                status.end().map(GraphEnding::new));
+                status.end().map(GraphEnding::new),
+                Optional.empty());
     }
 
     /// The status of a node, as users see it.
