@@ -53,6 +53,11 @@
     <module>libraries/graph-console</module>
     <module>libraries/rollout</module>
     <module>libraries/rollout-console</module>
+    <module>libraries/stream</module>
+    <module>libraries/stream-rocksdb</module>
+    <module>libraries/stream-console</module>
+    <module>integrations/stream-kafka</module>
+    <module>integrations/stream-jdbc</module>
     <module>cli</module>
     <module>samples</module>
     <module>bench</module>

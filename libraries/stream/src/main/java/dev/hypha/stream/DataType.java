@@ -1,0 +1,51 @@
+package dev.hypha.stream;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import dev.hypha.stream.internal.data.Codec;
+import dev.hypha.stream.internal.data.Codecs;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Type;
+import java.util.stream.Stream;
+
+/// A type with its type arguments, such as `List<View>`. Most methods also accept a plain class.
+public final class DataType<T> {
+    private final JavaType type;
+
+    private DataType(JavaType type) {
+        this.type = type;
+    }
+
+    /// A type without type arguments.
+    public static <T> DataType<T> of(Class<T> type) {
+        return new DataType<>(TypeFactory.defaultInstance()
+                .constructType(MethodType.methodType(type).wrap().returnType()));
+    }
+
+    /// A generic type, as in `DataType<List<View>> views = DataType.of(List.class, DataType.of(View.class))`.
+    public static <T> DataType<T> of(Class<? super T> raw, DataType<?> first, DataType<?>... more) {
+        JavaType[] arguments = Stream.concat(Stream.of(first), Stream.of(more))
+                .map(each -> each.type)
+                .toArray(JavaType[]::new);
+        return new DataType<>(TypeFactory.defaultInstance().constructParametricType(raw, arguments));
+    }
+
+    /// The class without its type arguments.
+    public Class<?> raw() {
+        return type.getRawClass();
+    }
+
+    /// The whole type, in a form that Jackson accepts.
+    public Type type() {
+        return type;
+    }
+
+    Codec codec() {
+        return Codecs.of(type);
+    }
+
+    @Override
+    public String toString() {
+        return type.toCanonical();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.hypha.stream;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.TaskContext;
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.stream.internal.cluster.StreamPlan;
+import dev.hypha.stream.internal.plan.Job;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The job of a spec on this node, and its store while it is in use.
+final class OpenJob implements Supplier<Job>, AutoCloseable {
+    final SpecReader spec;
+    private final Optional<DistributedRuntime> runtime;
+    private Optional<CheckpointStore> store = Optional.empty();
+
+    OpenJob(StreamSpec spec, String submission, Optional<DistributedRuntime> runtime) {
+        this.spec = new SpecReader(spec, submission);
+        this.runtime = runtime;
+    }
+
+    static OpenJob of(StreamPlan plan) {
+        return new OpenJob(
+                StreamSpec.parse(plan.spec()),
+                plan.submission(),
+                Optional.of(TaskContext.current().runtime()));
+    }
+
+    /// Checks the job, and opens its store.
+    @Override
+    public Job get() {
+        SpecReader.Parts parts = spec.parts();
+        return new Job(
+                spec.name, parts.plan(), spec.delivery, store(), spec.interval, parts.state(), runtime, spec.resume);
+    }
+
+    Optional<CheckpointStore> store() {
+        store = store.or(() -> spec.store.map(settings -> CheckpointStores.open(settings.store(), settings.options())));
+        return store;
+    }
+
+    @Override
+    public void close() {
+        store.ifPresent(CheckpointStore::close);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.hypha.stream;
+
+import dev.hypha.Call;
+import dev.hypha.Placement;
+import dev.hypha.TaskContext;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.jobs.internal.DriverId;
+import dev.hypha.jobs.internal.DriverOrder;
+import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.jobs.internal.MasterTask;
+import dev.hypha.jobs.internal.NodeHeartbeat;
+import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.stream.internal.cluster.DriverTask;
+import dev.hypha.stream.internal.cluster.Messages;
+import dev.hypha.stream.internal.cluster.StreamPlan;
+import dev.hypha.stream.internal.cluster.WorkerTask;
+import dev.hypha.stream.internal.state.Archive;
+import dev.hypha.stream.internal.state.Resumption;
+import java.util.List;
+import java.util.Optional;
+
+/// The functions by which nodes run stream jobs. Arguments and results of the type `String` are [Messages].
+final class StreamFunctions {
+    private StreamFunctions() {}
+
+    private static Hosted here() {
+        return Hosted.by(TaskContext.current().runtime(), StreamKind.STREAM);
+    }
+
+    /// Starts a call that outlives its caller.
+    private static void detachHere(Call<?> call) {
+        TaskContext task = TaskContext.current();
+        task.runtime().detach(call.on(Placement.onNode(task.node())));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.start-master", idempotent = true)
+    static void startMaster(String settings) {
+        if (!here().isLeading()) {
+            StoreSettings store = Messages.read(settings, StoreSettings.class);
+            CheckpointStores.open(store.store(), store.options()).close(); // so that the caller sees a failure
+            detachHere(StreamFunctionsCalls.lead(settings));
+        }
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.lead")
+    static void lead(String settings) throws InterruptedException {
+        MasterTask.lead(TaskContext.current(), StreamKind.STREAM, Messages.read(settings, StoreSettings.class));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.invite", idempotent = true)
+    static void invite(String settings) {
+        detachHere(StreamFunctionsCalls.attend(settings));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.attend")
+    static void attend(String settings) throws InterruptedException {
+        NodeHeartbeat.attend(TaskContext.current(), StreamKind.STREAM, Messages.read(settings, StoreSettings.class));
+    }
+
+    /// Answers a client. Nodes use another function, so that a policy can distinguish them.
+    @DistributedFunction(name = "dev.hypha.stream.serve", idempotent = true)
+    static String serve(String request) {
+        if (!Messages.isOfClient(Messages.read(request, MasterRequest.class))) {
+            throw new IllegalArgumentException("only nodes send this request, by dev.hypha.stream.coordinate");
+        }
+        return coordinate(request);
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.coordinate", idempotent = true)
+    static String coordinate(String request) {
+        return Messages.write(
+                MasterTask.ask(TaskContext.current(), StreamKind.STREAM, Messages.read(request, MasterRequest.class)));
+    }
+
+    /// Checks a job where its classes and its store are.
+    @DistributedFunction(name = "dev.hypha.stream.check", idempotent = true)
+    static String check(String spec, String submission) {
+        try (OpenJob open = new OpenJob(StreamSpec.parse(spec), submission, Optional.empty())) {
+            StreamPreview preview = new Resumption(open.get()).preview();
+            return Messages.write(new StreamPlan.Checked(preview, open.spec.store.orElse(StoreSettings.IN_MEMORY)));
+        }
+    }
+
+    /// Makes a savepoint, and returns the number of its checkpoint.
+    @DistributedFunction(name = "dev.hypha.stream.savepoint")
+    static long savepoint(String plan, String name) {
+        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+            return Archive.ofJob(store(open), open.spec.name).saveAs(name);
+        }
+    }
+
+    /// Deletes some savepoints in a job's store, and returns the names of the others.
+    @DistributedFunction(name = "dev.hypha.stream.savepoints")
+    static List<String> savepoints(String plan, List<String> deleted) {
+        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+            for (String name : deleted) {
+                if (!Archive.ofSavepoint(store(open), name).deleteAll()) {
+                    throw new StreamException(
+                            StreamException.Kind.REQUEST,
+                            "there is no savepoint '" + name + "'; there are " + Archive.savepoints(store(open)));
+                }
+            }
+            return Archive.savepoints(store(open));
+        }
+    }
+
+    private static CheckpointStore store(OpenJob open) {
+        return open.store()
+                .orElseThrow(() -> new StreamException(
+                        StreamException.Kind.REQUEST,
+                        "the job '" + open.spec.name + "' has no store for savepoints; add 'checkpoint' to its file"));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.start-driver")
+    static void startDriver(DriverId driver, String plan) {
+        detachHere(StreamFunctionsCalls.drive(driver, plan));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.drive")
+    static void drive(DriverId driver, String plan) throws InterruptedException {
+        StreamPlan read = Messages.read(plan, StreamPlan.class);
+        try (OpenJob open = OpenJob.of(read)) {
+            new DriverTask(TaskContext.current(), StreamKind.STREAM, driver, read)
+                    .run(open, start -> StreamFunctionsCalls.work(plan, start));
+        }
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.order", idempotent = true)
+    static void order(DriverId driver, DriverOrder order) {
+        here().driver(driver).ifPresent(link -> link.take(order));
+    }
+
+    @DistributedFunction(name = "dev.hypha.stream.work")
+    static void work(String plan, String start) throws InterruptedException {
+        try (OpenJob open = OpenJob.of(Messages.read(plan, StreamPlan.class))) {
+            WorkerTask.run(TaskContext.current(), open.spec.name, open, Messages.read(start, WorkerTask.Start.class));
+        }
+    }
+}

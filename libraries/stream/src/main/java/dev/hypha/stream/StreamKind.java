@@ -1,0 +1,69 @@
+package dev.hypha.stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.Call;
+import dev.hypha.jobs.internal.DriverId;
+import dev.hypha.jobs.internal.DriverOrder;
+import dev.hypha.jobs.internal.JobKind;
+import dev.hypha.jobs.internal.JobPlan;
+import dev.hypha.jobs.internal.JobRecord;
+import dev.hypha.jobs.internal.MasterAnswer;
+import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.stream.internal.cluster.Messages;
+import dev.hypha.stream.internal.cluster.StreamPlan;
+import java.nio.ByteBuffer;
+
+/// Streams as a kind of job.
+final class StreamKind implements JobKind {
+    static final StreamKind STREAM = new StreamKind();
+
+    private StreamKind() {}
+
+    @Override
+    public String name() {
+        return "stream";
+    }
+
+    @Override
+    public JobKind.Question<?> ask(MasterRequest request) {
+        String message = Messages.write(request);
+        return new JobKind.Question<>(
+                Messages.isOfClient(request)
+                        ? StreamFunctionsCalls.serve(message)
+                        : StreamFunctionsCalls.coordinate(message),
+                answer -> Messages.read(answer, MasterAnswer.class));
+    }
+
+    @Override
+    public Call<?> startMaster(StoreSettings settings) {
+        return StreamFunctionsCalls.startMaster(Messages.write(settings));
+    }
+
+    @Override
+    public Call<?> invite(StoreSettings settings) {
+        return StreamFunctionsCalls.invite(Messages.write(settings));
+    }
+
+    @Override
+    public Call<?> startDriver(DriverId driver, JobPlan plan) {
+        return StreamFunctionsCalls.startDriver(driver, Messages.write(plan))
+                .on(((StreamPlan) plan).staffing().placement());
+    }
+
+    @Override
+    public Call<?> order(DriverId driver, DriverOrder order) {
+        return StreamFunctionsCalls.order(driver, order);
+    }
+
+    @Override
+    public ByteBuffer write(JobRecord job) {
+        return UTF_8.encode(Messages.write(job));
+    }
+
+    @Override
+    public JobRecord read(ByteBuffer stored) {
+        return Messages.read(UTF_8.decode(stored.duplicate()).toString(), JobRecord.class);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.hypha.stream.internal.cluster;
+
+import dev.hypha.Call;
+import dev.hypha.Explanation;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.TaskContext;
+import dev.hypha.jobs.internal.DriverLink;
+import dev.hypha.jobs.internal.MasterAnswer;
+import dev.hypha.jobs.internal.MasterClient;
+import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.jobs.internal.Threads;
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.driver.Crew;
+import dev.hypha.stream.internal.driver.Replies;
+import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.Launch;
+import dev.hypha.stream.internal.worker.Report;
+import dev.hypha.stream.internal.worker.Round;
+import dev.hypha.stream.internal.worker.WorkerLoop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+
+/// Workers as calls on the nodes that the master assigns. After a loss the job continues with the slots that are left.
+final class ClusterCrew implements Crew {
+    /// How long a launch waits for nodes that may register soon.
+    private static final Duration REGISTRATION = Duration.ofSeconds(3);
+
+    private static final Duration FAREWELL = Duration.ofSeconds(3);
+
+    private record Remote(NodeId node, Pipe pipe, JoinHandle<?> call, BlockingQueue<Round> rounds) {}
+
+    /// Work that ends the execution when it ends.
+    private interface Watch {
+        void run() throws InterruptedException;
+    }
+
+    private final TaskContext task;
+    private final DriverLink master;
+    private final Staffing staffing;
+    private final Function<String, Call<?>> work;
+    private final List<Remote> remotes = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private Replies replies = new Replies(0);
+    private int execution;
+    private long waitingSince = System.nanoTime();
+
+    ClusterCrew(TaskContext task, DriverLink master, Staffing staffing, Function<String, Call<?>> work) {
+        this.task = task;
+        this.master = master;
+        this.staffing = staffing;
+        this.work = work;
+    }
+
+    private List<Explanation.Verdict> verdicts() {
+        return task.runtime().explain(work.apply("").on(staffing.placement())).verdicts();
+    }
+
+    private List<NodeId> candidates() {
+        List<NodeId> active = MasterClient.active(task.runtime());
+        return verdicts().stream()
+                .filter(Explanation.Verdict::admitted)
+                .map(Explanation.Verdict::node)
+                .filter(active::contains)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> launch(Launch launch) throws InterruptedException {
+        boolean isEarly = System.nanoTime() - waitingSince < REGISTRATION.toNanos();
+        List<NodeId> candidates = candidates();
+        MasterAnswer.Slots slots = master.allocate(new MasterRequest.Allocate(
+                master.id(), execution, staffing.workers(), staffing.perNode(), candidates, isEarly));
+        if (slots.nodes().isEmpty()) {
+            return Optional.of(
+                    isEarly
+                            ? "the master has not assigned slots yet"
+                            : slots.capacity() > 0
+                                    ? "no slots are free; 'hypha job workers' shows who has them, and a node's resource stream-slots sets their number"
+                                    : "no node takes workers: "
+                                            + verdicts().stream()
+                                                    .map(verdict -> verdict.node() + " ("
+                                                            + (verdict.admitted()
+                                                                    ? "has not registered"
+                                                                    : verdict.reason())
+                                                            + ")")
+                                                    .toList());
+        }
+        execution++;
+        replies = new Replies(slots.nodes().size());
+        for (NodeId node : slots.nodes()) {
+            start(new WorkerTask.Start(launch, remotes.size(), slots.nodes(), task.node()), node, replies);
+        }
+        return Optional.empty();
+    }
+
+    private void start(WorkerTask.Start start, NodeId node, Replies into) {
+        Remote remote = new Remote(
+                node,
+                new Pipe(task, start.launch().id(), Pipe.DRIVER, start.worker(), node),
+                task.runtime()
+                        .spawn(work.apply(Messages.write(start))
+                                .on(staffing.placement().pinnedTo(node))),
+                new LinkedBlockingQueue<>());
+        remotes.add(remote);
+        watch(into, () -> {
+            while (true) {
+                remote.pipe.send(Pipe.ROUNDS.encode(remote.rounds.take()));
+            }
+        });
+        watch(into, () -> {
+            while (true) {
+                into.add((WorkerLoop.Reply) Pipe.REPLIES.read(new ByteReader(remote.pipe.receive())));
+            }
+        });
+        watch(into, () -> {
+            throw new Breakdown(
+                    Breakdown.Cause.LOST,
+                    "the worker on " + node + " has ended"
+                            + (remote.call.outcome() instanceof Outcome.Failed<?> failed
+                                    ? ": " + failed.failure().message()
+                                    : ""));
+        });
+    }
+
+    private void watch(Replies into, Watch watch) {
+        threads.add(Thread.ofVirtual().name("stream-crew").start(() -> {
+            try {
+                watch.run();
+            } catch (InterruptedException | RuntimeException e) {
+                into.add(new WorkerLoop.Failed(Breakdown.Cause.LOST, String.valueOf(e.getMessage())));
+            }
+        }));
+    }
+
+    @Override
+    public void begin(Round round) {
+        remotes.forEach(remote -> remote.rounds.add(round));
+    }
+
+    @Override
+    public Optional<List<Report>> reports() throws InterruptedException {
+        Optional<List<Report>> reports = replies.await();
+        List<NodeId> active = MasterClient.active(task.runtime());
+        for (Remote remote : remotes) {
+            if (!active.contains(remote.node)) {
+                throw new Breakdown(Breakdown.Cause.LOST, "node " + remote.node + " drains, or is lost");
+            }
+        }
+        return reports;
+    }
+
+    @Override
+    public void halt() throws InterruptedException {
+        remotes.forEach(remote -> remote.call.cancel());
+        Threads.end(threads);
+        threads.clear();
+        remotes.forEach(remote -> remote.pipe.close());
+        while (!remotes.isEmpty()) {
+            var _ = remotes.removeLast().call.outcome(FAREWELL);
+        }
+        waitingSince = System.nanoTime();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.hypha.stream.internal.cluster;
+
+import dev.hypha.Call;
+import dev.hypha.NodeInfo;
+import dev.hypha.TaskContext;
+import dev.hypha.jobs.internal.DriverId;
+import dev.hypha.jobs.internal.DriverLink;
+import dev.hypha.jobs.internal.DriverOrder;
+import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobKind;
+import dev.hypha.jobs.internal.JobState;
+import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.stream.StreamProgress;
+import dev.hypha.stream.internal.driver.Driver;
+import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.worker.Breakdown;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs a driver in a call, and reports to the master.
+public final class DriverTask {
+    private static final Logger LOG = LoggerFactory.getLogger(DriverTask.class);
+
+    private final TaskContext task;
+    private final StreamPlan plan;
+    private final Hosted here;
+    private final DriverLink master;
+    private volatile Supplier<StreamProgress> progress =
+            () -> StreamProgress.of(StreamProgress.Phase.STARTING, "The driver is opening the checkpoint store.");
+
+    public DriverTask(TaskContext task, JobKind kind, DriverId id, StreamPlan plan) {
+        this.task = task;
+        this.plan = plan;
+        this.here = Hosted.by(task.runtime(), kind);
+        this.master = new DriverLink(
+                id, plan, task, kind, workers -> new StreamPlan.News(task.node(), workers, progress.get()));
+    }
+
+    /// Drives the job until it ends, or another driver has it.
+    ///
+    /// @param work makes the call of a worker from its start
+    public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
+        if (here.enter(master)) {
+            try (master) {
+                master.start();
+                StreamPlan.Ending ending = drive(job, work);
+                note(ending.failure().isEmpty() ? ending.progress().line() : ending.failure());
+                master.ended(ending);
+            } finally {
+                here.leave(master);
+            }
+        }
+    }
+
+    private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work) throws InterruptedException {
+        try {
+            Job job = StorePatience.OF_DRIVERS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, this::note);
+            Driver driver = new Driver(
+                    job,
+                    new ClusterCrew(task, master, plan.staffing(), work),
+                    new Driver.Surroundings(
+                            InstantSource.system(), new SecureRandom(), Thread::startVirtualThread, this::note));
+            progress = driver::progress;
+            master.begin(driver::order);
+            driver.run();
+            return new StreamPlan.Ending(
+                    driver.phase() == StreamProgress.Phase.DONE ? JobState.DONE : JobState.CANCELLED,
+                    "",
+                    driver.progress());
+        } catch (RuntimeException | Error e) {
+            Breakdown breakdown = Breakdown.of("the driver on " + task.node(), e);
+            if (breakdown.why() == Breakdown.Cause.LOST || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
+                throw e; // the master starts another driver
+            }
+            StreamPlan.Ending plain = plan.ended(JobState.FAILED, breakdown.getMessage());
+            return progress.get().phase().isEnd()
+                    ? new StreamPlan.Ending(plain.how(), plain.failure(), progress.get())
+                    : plain;
+        }
+    }
+
+    private void note(String line) {
+        LOG.info("job {}: {}", plan.name(), line);
+        master.note(line);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.hypha.stream.internal.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/// A growing array of bytes, which [ByteReader] reads. Not thread safe.
+public final class ByteWriter {
+    static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    private byte[] bytes = new byte[32];
+    private int size;
+
+    private void reserve(int more) {
+        if (more > bytes.length - size) {
+            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, more), 2 * bytes.length));
+        }
+    }
+
+    public ByteWriter octet(int value) {
+        reserve(1);
+        bytes[size++] = (byte) value;
+        return this;
+    }
+
+    public ByteWriter flag(boolean value) {
+        return octet(value ? 1 : 0);
+    }
+
+    public ByteWriter fixed(int value) {
+        reserve(Integer.BYTES);
+        INT.set(bytes, size, value);
+        size += Integer.BYTES;
+        return this;
+    }
+
+    /// Writes eight bytes that sort as the numbers do.
+    public ByteWriter sortable(long value) {
+        reserve(Long.BYTES);
+        LONG.set(bytes, size, value ^ Long.MIN_VALUE);
+        size += Long.BYTES;
+        return this;
+    }
+
+    public ByteWriter decimal(double value) {
+        return sortable(Double.doubleToLongBits(value));
+    }
+
+    /// Writes a number in few bytes if it is near zero.
+    public ByteWriter number(long value) {
+        reserve(10);
+        long rest = (value << 1) ^ (value >> 63);
+        int at = size;
+        for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
+            bytes[at++] = (byte) (rest | 0x80);
+        }
+        bytes[at] = (byte) rest;
+        size = at + 1;
+        return this;
+    }
+
+    /// Writes bytes after their length.
+    public ByteWriter block(byte[] value) {
+        return number(value.length).append(value, value.length);
+    }
+
+    public ByteWriter text(String value) {
+        return block(value.getBytes(UTF_8));
+    }
+
+    /// Moves the bytes of another writer here, as [#block] writes them.
+    public ByteWriter drain(ByteWriter other) {
+        number(other.size).append(other.bytes, other.size);
+        other.size = 0;
+        return this;
+    }
+
+    private ByteWriter append(byte[] source, int length) {
+        reserve(length);
+        System.arraycopy(source, 0, bytes, size, length);
+        size += length;
+        return this;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /// Returns a copy of the bytes, and starts again.
+    public byte[] take() {
+        byte[] taken = Arrays.copyOf(bytes, size);
+        size = 0;
+        return taken;
+    }
+}

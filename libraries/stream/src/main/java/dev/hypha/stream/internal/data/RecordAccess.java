@@ -1,0 +1,71 @@
+package dev.hypha.stream.internal.data;
+
+import dev.hypha.stream.StreamException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the records of one class, and reads their fields. Thread safe.
+public final class RecordAccess {
+    private final List<RecordComponent> fields;
+    private final MethodHandle constructor;
+    private final MethodHandle[] getters;
+
+    /// Gives access to a record class, public or not.
+    ///
+    /// @throws StreamException if it is no record, or its module does not open it
+    public RecordAccess(Class<?> type) {
+        if (!type.isRecord()) {
+            throw new StreamException(
+                    StreamException.Kind.PROGRAM,
+                    "events with columns must be records, and " + type.getName() + " is not one");
+        }
+        fields = List.of(type.getRecordComponents());
+        getters = new MethodHandle[fields.size()];
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+            List<Class<?>> types =
+                    fields.stream().<Class<?>>map(RecordComponent::getType).toList();
+            constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types))
+                    .asFixedArity()
+                    .asType(MethodType.genericMethodType(getters.length))
+                    .asSpreader(Object[].class, getters.length);
+            for (int field = 0; field < getters.length; field++) {
+                getters[field] =
+                        lookup.unreflect(fields.get(field).getAccessor()).asType(MethodType.genericMethodType(1));
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new StreamException(
+                    StreamException.Kind.PROGRAM,
+                    "the record " + type.getName() + " is not accessible; open its package in module-info.java",
+                    e);
+        }
+    }
+
+    public List<RecordComponent> fields() {
+        return fields;
+    }
+
+    public Object create(@Nullable Object[] values) {
+        try {
+            return constructor.invokeExact(values);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("the constructor of a record threw a checked exception", e);
+        }
+    }
+
+    public @Nullable Object get(Object record, int field) {
+        try {
+            return getters[field].invokeExact(record);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("the accessor of a record threw a checked exception", e);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.hypha.stream.internal.driver;
+
+import dev.hypha.stream.internal.worker.Launch;
+import dev.hypha.stream.internal.worker.Report;
+import dev.hypha.stream.internal.worker.Round;
+import java.util.List;
+import java.util.Optional;
+
+/// The workers of a job. No method waits for long. Each may throw a [Breakdown].
+public interface Crew {
+    /// Starts workers.
+    ///
+    /// @return why there are none yet; empty if they were started
+    Optional<String> launch(Launch launch) throws InterruptedException;
+
+    /// Orders a round.
+    void begin(Round round) throws InterruptedException;
+
+    /// The report of each worker, if all have finished the round.
+    Optional<List<Report>> reports() throws InterruptedException;
+
+    /// Ends all workers, if there are any.
+    void halt() throws InterruptedException;
+}

@@ -1,0 +1,220 @@
+package dev.hypha.stream.internal.driver;
+
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.jobs.internal.DriverOrder;
+import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.StreamProgress;
+import dev.hypha.stream.StreamProgress.Phase;
+import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.state.Resumption;
+import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.Launch;
+import dev.hypha.stream.internal.worker.Report;
+import dev.hypha.stream.internal.worker.Round;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Runs a job through any number of executions. One thread calls [#step]; any thread may give orders and read the
+/// progress.
+public final class Driver {
+    /// The job fails after this many losses in a row. An execution that commits a checkpoint, or runs rounds for a
+    /// minute, starts the count again.
+    public static final int LOSSES_MAX = 20;
+
+    private static final Duration STEADY = Duration.ofMinutes(1);
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final int RETRY_DOUBLINGS = 6;
+
+    /// What a driver runs on.
+    ///
+    /// @param background commits checkpoints
+    /// @param log receives the lines of the job's log
+    public record Surroundings(
+            InstantSource clock, RandomGenerator random, Executor background, Consumer<String> log) {}
+
+    private final Job job;
+    private final Crew crew;
+    private final Surroundings outside;
+    private final Resumption resumption;
+    private final Monitor monitor;
+    private volatile DriverOrder order = DriverOrder.GO;
+    private volatile long orderedAt;
+    private @Nullable Execution execution;
+    private @Nullable Execution lost;
+    private @Nullable Round running;
+    private int losses;
+
+    public Driver(Job job, Crew crew, Surroundings outside) {
+        this.job = job;
+        this.crew = crew;
+        this.outside = outside;
+        this.resumption = new Resumption(job);
+        this.monitor = new Monitor(job, outside.log);
+    }
+
+    /// Pauses, resumes or stops the job. A stop is final.
+    public synchronized void order(DriverOrder wanted) {
+        if (order != DriverOrder.CANCEL) {
+            orderedAt = now();
+            order = wanted;
+        }
+    }
+
+    public StreamProgress progress() {
+        return monitor.progress(now());
+    }
+
+    public Phase phase() {
+        return monitor.phase();
+    }
+
+    private long now() {
+        return outside.clock.millis();
+    }
+
+    /// Steps in real time until the job has ended.
+    ///
+    /// @throws StreamException if it fails
+    public void run() throws InterruptedException {
+        try {
+            while (!phase().isEnd()) {
+                Thread.sleep(step());
+            }
+        } finally {
+            crew.halt();
+        }
+    }
+
+    /// Launches workers, or runs one round.
+    ///
+    /// @return how long to wait before the next step
+    /// @throws StreamException if the job fails
+    public Duration step() throws InterruptedException {
+        try {
+            try {
+                return execution == null ? launch() : advance(execution);
+            } catch (Breakdown breakdown) {
+                return recover(breakdown);
+            }
+        } catch (StreamException | CheckpointException e) {
+            if (StorePatience.isLoss(e)) {
+                monitor.waits("the checkpoint store is not available: " + e.getMessage());
+                return RETRY.multipliedBy(10);
+            }
+            monitor.enter(Phase.FAILED);
+            throw StreamException.of(String.valueOf(e.getMessage()), StreamException.Kind.FAILED);
+        }
+    }
+
+    private Duration launch() throws InterruptedException {
+        DriverOrder current = order;
+        if (current != DriverOrder.GO) {
+            monitor.enter(current == DriverOrder.PAUSE ? Phase.PAUSED : Phase.STOPPED);
+            return RETRY;
+        }
+        monitor.enter(lost == null ? Phase.STARTING : Phase.RECOVERING);
+        if (lost != null && lost.checkpoints.isCommitting()) {
+            return RETRY;
+        }
+        Resumption.Point point = resumption.choose(outside.random.nextLong());
+        Optional<String> obstacle = crew.launch(new Launch(
+                HexFormat.of().toHexDigits(outside.random.nextLong()),
+                job.plan().fingerprint(),
+                point));
+        if (obstacle.isPresent()) {
+            monitor.waits(obstacle.get());
+            return RETRY;
+        }
+        monitor.launched(point);
+        execution = new Execution(job, point, outside.background, now());
+        return Duration.ZERO;
+    }
+
+    private Duration advance(Execution current) throws InterruptedException {
+        DriverOrder wanted = order;
+        boolean rests = wanted != DriverOrder.GO || current.isExhausted();
+        if (wanted == DriverOrder.CANCEL
+                && now() - orderedAt > STOP_PATIENCE.toMillis()
+                && (running != null
+                        || current.checkpoints.isIdle()
+                        || now() - orderedAt > 10 * STOP_PATIENCE.toMillis())) {
+            outside.log.accept("stops without waiting longer; " + current.last().waiting()
+                    + " results are not published until the job is resumed");
+            monitor.enter(Phase.STOPPED);
+            return Duration.ZERO;
+        }
+        Round round = running == null ? current.next(now(), rests) : running;
+        if (running == null) {
+            running = round;
+            crew.begin(round);
+        }
+        Optional<List<Report>> reports = crew.reports();
+        if (reports.isEmpty()) {
+            return Duration.ZERO;
+        }
+        running = null;
+        current.observe(new Barrier(round, reports.get()), now());
+        monitor.observe(current, now());
+        monitor.enter(rests ? restingPhase(current, wanted) : Phase.RUNNING);
+        return phase().isEnd() ? Duration.ZERO : current.pause(now(), rests);
+    }
+
+    private static Phase restingPhase(Execution current, DriverOrder wanted) {
+        if (!current.isSettled()) {
+            return Phase.SETTLING;
+        }
+        return current.isExhausted() ? Phase.DONE : wanted == DriverOrder.PAUSE ? Phase.PAUSED : Phase.STOPPED;
+    }
+
+    private Duration recover(Breakdown breakdown) throws InterruptedException {
+        Execution ended = Objects.requireNonNull(execution, "a launch does not break down");
+        execution = null;
+        running = null;
+        lost = ended;
+        crew.halt();
+        switch (breakdown.why()) {
+            case FATAL -> throw StreamException.of(breakdown.getMessage(), StreamException.Kind.FAILED);
+            case DAMAGED -> resumption.damaged(ended.point.base(), breakdown.getMessage());
+            case OVERTAKEN -> resumption.overtaken(ended.point, breakdown.getMessage());
+            case LOST -> {}
+        }
+        boolean wasSteady = ended.checkpoints.committed() > ended.point.committed()
+                || ended.last().round().now() - ended.begun > STEADY.toMillis();
+        losses = wasSteady ? 1 : losses + 1;
+        if (losses >= LOSSES_MAX) {
+            throw new StreamException(
+                    StreamException.Kind.FAILED,
+                    "the job lost its workers " + losses + " times in a row without progress, last by: "
+                            + breakdown.getMessage() + "; remove the cause, and resume the job");
+        }
+        monitor.lost(breakdown.getMessage());
+        return losses == 1 ? Duration.ZERO : RETRY.multipliedBy(1L << Math.min(losses - 2, RETRY_DOUBLINGS));
+    }
+
+    /// Makes the next round end with a checkpoint. For the thread that steps.
+    public void requestCheckpoint() {
+        if (execution != null) {
+            execution.requestCheckpoint();
+        }
+    }
+
+    /// Whether a committed checkpoint includes a round. For the thread that steps.
+    public boolean hasStored(long round) {
+        return execution != null && execution.checkpoints.last().moment().round() >= round;
+    }
+
+    /// Whether all current input is processed, and its results are published. For the thread that steps.
+    public boolean isQuiet() {
+        return execution != null && execution.isCaughtUp() && execution.last().waiting() == 0;
+    }
+}

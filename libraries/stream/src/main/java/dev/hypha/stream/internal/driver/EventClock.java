@@ -1,0 +1,121 @@
+package dev.hypha.stream.internal.driver;
+
+import dev.hypha.stream.internal.plan.InputRules;
+import dev.hypha.stream.internal.state.Checkpoint;
+import dev.hypha.stream.internal.state.Checkpoint.Latest;
+import dev.hypha.stream.internal.state.Resumption;
+import dev.hypha.stream.internal.worker.Report;
+import dev.hypha.stream.internal.worker.Round;
+import dev.hypha.stream.spi.Source.Supply;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Advances the event time of a job: the earliest time of all partitions that are not silent, less their disorder. If
+/// all are silent, it is the latest time plus the length of the silence. It never goes back.
+final class EventClock {
+    /// What holds event time back.
+    ///
+    /// @param partition empty if the input has no active partition, but has not been silent for long
+    record Holder(InputRules input, Optional<Report.OfPartition> partition, Latest latest) {
+        long time() {
+            return input.isTimed() ? allowed(input, latest) : Long.MIN_VALUE;
+        }
+    }
+
+    private final List<InputRules> inputs;
+    private final Map<String, Latest> latest = new HashMap<>();
+
+    /// The inputs without times that have been read to their current end.
+    private final Set<InputRules> loaded = new HashSet<>();
+
+    private long time;
+    private Optional<Holder> holder = Optional.empty();
+    private boolean hasEnded;
+
+    EventClock(List<InputRules> inputs, Resumption.Point point) {
+        this.inputs = inputs;
+        this.time = point.base().moment().eventTime();
+        latest.putAll(point.base().moment().inputs());
+        latest.keySet().retainAll(point.kept());
+    }
+
+    private static long allowed(InputRules input, Latest latest) {
+        return latest.time() == Long.MIN_VALUE ? Long.MIN_VALUE : latest.time() - input.disorder();
+    }
+
+    /// Takes the reports of a round that has read.
+    void observe(Barrier barrier) {
+        long now = barrier.round().now();
+        List<Holder> holders = new ArrayList<>();
+        List<InputRules> open = new ArrayList<>();
+        Latest overall = Latest.NONE;
+        for (int index = 0; index < inputs.size(); index++) {
+            InputRules input = inputs.get(index);
+            Report.OfInput report = barrier.input(index);
+            Latest newest = latest.getOrDefault(input.step().label(), new Latest(Long.MIN_VALUE, now))
+                    .max(report.latest());
+            latest.put(input.step().label(), newest);
+            if (input.isTimed()) {
+                overall = overall.max(new Latest(allowed(input, newest), newest.seenAt()));
+            } else if (report.supply() == Supply.CAUGHT_UP) {
+                loaded.add(input);
+            }
+            if (report.supply() != Supply.ENDED) {
+                open.add(input);
+                if (!loaded.contains(input)
+                        && (report.slowest().isPresent() || now - newest.seenAt() < input.silence())) {
+                    holders.add(new Holder(
+                            input,
+                            report.slowest(),
+                            report.slowest().map(Report.OfPartition::latest).orElse(newest)));
+                }
+            }
+        }
+        hasEnded = open.isEmpty();
+        holder = holders.stream().min(Comparator.comparingLong(Holder::time));
+        time = Math.max(time, holder.isPresent() ? holder.get().time() : unheld(open, overall, now));
+    }
+
+    private long unheld(List<InputRules> open, Latest overall, long now) {
+        if (hasEnded
+                || (inputs.stream().anyMatch(InputRules::isTimed)
+                        && open.stream().noneMatch(InputRules::isTimed))) {
+            return Long.MAX_VALUE;
+        }
+        boolean follows = overall.time() != Long.MIN_VALUE && inputs.stream().allMatch(InputRules::followsClock);
+        return overall.time() + (follows ? now - overall.seenAt() : 0);
+    }
+
+    long time() {
+        return time;
+    }
+
+    long latestEvent() {
+        return latest.values().stream().reduce(Latest.NONE, Latest::max).time();
+    }
+
+    Optional<Holder> holder() {
+        return holder;
+    }
+
+    /// Whether the slowest partition is catching up, so that others can wait for it.
+    boolean isCatchingUp() {
+        return holder.flatMap(Holder::partition)
+                .filter(partition -> partition.supply() == Supply.MORE && partition.moves())
+                .isPresent();
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    Checkpoint.Moment moment(Round round) {
+        return new Checkpoint.Moment(round.number(), round.now(), time, Map.copyOf(latest));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.hypha.stream.internal.driver;
+
+import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.state.Resumption;
+import dev.hypha.stream.internal.worker.Report;
+import dev.hypha.stream.internal.worker.Round;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/// Decides the rounds of one crew, from its launch to its loss.
+final class Execution {
+    private static final int READ_MILLIS_MIN = 20;
+    private static final int READ_MILLIS_MAX = 50;
+
+    /// Rounds are this many times as long as their barrier, within those limits.
+    private static final int BARRIERS_PER_ROUND = 50;
+
+    final Resumption.Point point;
+    final EventClock clock;
+    final CheckpointCycle checkpoints;
+    final long begun;
+    private final Job job;
+    private Barrier last;
+    private double barrierMillis;
+    private long checkpointAt;
+    private boolean isCheckpointWanted;
+    private boolean isExhausted;
+
+    /// The last round that may have changed the state.
+    private long changed;
+
+    Execution(Job job, Resumption.Point point, Executor background, long now) {
+        this.job = job;
+        this.point = point;
+        this.clock = new EventClock(job.plan().inputs(), point);
+        this.checkpoints = new CheckpointCycle(job, point, background);
+        this.begun = now;
+        this.checkpointAt = now;
+        this.changed = point.base().moment().round();
+        this.last = new Barrier(
+                new Round(changed, now, clock.time(), clock.latestEvent(), new Round.Pace(0, false, false), 0, 0),
+                List.of());
+    }
+
+    Barrier last() {
+        return last;
+    }
+
+    void requestCheckpoint() {
+        isCheckpointWanted = true;
+    }
+
+    /// Whether everything that is due at the current event time has fired.
+    private boolean hasFired() {
+        return last.round().pace().fires()
+                && !last.isUnfinished()
+                && last.round().eventTime() == clock.time();
+    }
+
+    /// Whether all input has been read and processed.
+    boolean isExhausted() {
+        return isExhausted;
+    }
+
+    /// Orders the next round.
+    ///
+    /// @param rests whether the job is to pause or to end
+    Round next(long now, boolean rests) {
+        Report.Flow flow = last.flow();
+        boolean fires = !rests && flow == Report.Flow.OPEN;
+        boolean reads = fires && !last.isUnfinished() && !clock.hasEnded();
+        int millis = reads ? (int) Math.clamp(BARRIERS_PER_ROUND * barrierMillis, READ_MILLIS_MIN, READ_MILLIS_MAX) : 0;
+        long number = last.round().number() + 1;
+        changed = fires ? number : changed;
+        boolean takes = job.store().isPresent()
+                && checkpoints.isIdle()
+                && flow != Report.Flow.VERIFYING
+                && isCheckpointDue(now, rests);
+        if (takes) {
+            checkpointAt = now;
+            isCheckpointWanted = false;
+        }
+        return new Round(
+                number,
+                now,
+                clock.time(),
+                clock.latestEvent(),
+                new Round.Pace(millis, fires, clock.isCatchingUp()),
+                takes ? checkpoints.committed() + 1 : 0,
+                checkpoints.committed());
+    }
+
+    /// A resting job stores its state, and stores it again without the results when they are published.
+    private boolean isCheckpointDue(long now, boolean rests) {
+        if (rests) {
+            return !isStored() || (last.waiting() == 0 && !isSettled());
+        }
+        return isCheckpointWanted
+                || Math.abs(now - checkpointAt) >= job.interval().toMillis()
+                || last.reports().stream().anyMatch(Report::wantsCheckpoint);
+    }
+
+    void observe(Barrier barrier, long now) {
+        last = barrier;
+        if (barrier.hasRead()) {
+            clock.observe(barrier);
+        }
+        checkpoints.observe(barrier, clock);
+        isExhausted |= clock.hasEnded() && hasFired();
+        double worked = (double) barrier.reports().stream()
+                        .mapToLong(Report::nanos)
+                        .max()
+                        .orElse(0)
+                / 1e6;
+        barrierMillis +=
+                (Math.clamp((double) (now - barrier.round().now()) - worked, -1, READ_MILLIS_MAX) - barrierMillis) / 16;
+    }
+
+    /// Whether the last checkpoint has the current state.
+    boolean isStored() {
+        return checkpoints.last().moment().round() >= changed;
+    }
+
+    /// Whether the state is stored, and the sinks have all results.
+    boolean isSettled() {
+        return last.waiting() == 0
+                && (job.store().isEmpty()
+                        || (checkpoints.isIdle()
+                                && isStored()
+                                && checkpoints.last().unpublished().findAny().isEmpty()));
+    }
+
+    /// Whether nothing is to be done until input arrives, time passes, or a checkpoint is made.
+    boolean isCaughtUp() {
+        return last.hasRead() && !last.hasBacklog() && hasFired() && !clock.hasEnded();
+    }
+
+    /// How long to wait before the next round.
+    Duration pause(long now, boolean rests) {
+        boolean isBusy = !rests
+                && last.flow() == Report.Flow.OPEN
+                && (last.hasBacklog() || !last.hasRead() || last.isUnfinished() || clock.hasEnded());
+        long period = isBusy
+                ? 0
+                : last.hasRead() ? READ_MILLIS_MIN : rests && isSettled() ? 4 * READ_MILLIS_MAX : READ_MILLIS_MIN / 4;
+        return Duration.ofMillis(Math.clamp(last.round().now() + period - now, 0, period));
+    }
+}

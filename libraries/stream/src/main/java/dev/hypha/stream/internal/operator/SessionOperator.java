@@ -1,0 +1,158 @@
+package dev.hypha.stream.internal.operator;
+
+import dev.hypha.stream.Columns;
+import dev.hypha.stream.Window;
+import dev.hypha.stream.internal.data.Batch;
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.data.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Aggregates sessions. Each event begins a session of its own; the owner of its key merges those that overlap.
+final class SessionOperator extends KeyedOperator {
+    private static final int[] OWN_SLOTS = IntStream.range(0, Columns.ROWS).toArray();
+
+    private record Session(long start, long end, ByteBuffer accumulator) {
+        static Session read(ByteReader in) {
+            return new Session(in.number(), in.number(), ByteBuffer.wrap(in.block()));
+        }
+    }
+
+    private final Aggregation aggregation;
+    private final long gap;
+    private final Cells cells;
+    private final Timers timers;
+    private final ByteWriter scratch = new ByteWriter();
+
+    SessionOperator(StepContext context, Aggregation aggregation, long gap) {
+        super(context);
+        this.aggregation = aggregation;
+        this.gap = gap;
+        this.cells = aggregation.cells().get();
+        this.timers = new Timers(context);
+    }
+
+    @Override
+    public void accept(Batch batch) {
+        Object[] keys = aggregation.key().of(batch);
+        sample.take(batch.size(), row -> keys[row]);
+        cells.clear();
+        cells.grow(batch.size());
+        cells.add(batch, OWN_SLOTS);
+        for (int row = 0; row < batch.size(); row++) {
+            long time = batch.times()[row];
+            if (time < eventTime()) {
+                aggregation.late(batch.rows()[row], time, Window.of(time, time + gap), context);
+            } else {
+                cells.write(row, scratch);
+                aggregation
+                        .key()
+                        .mail(keys[row], context)
+                        .number(time)
+                        .number(time + gap)
+                        .drain(scratch);
+            }
+        }
+    }
+
+    @Override
+    public void receive(List<ByteReader> mail) {
+        Map<ByteBuffer, List<Session>> byKey = new LinkedHashMap<>();
+        for (ByteReader in : mail) {
+            while (in.hasMore()) {
+                byKey.computeIfAbsent(ByteBuffer.wrap(in.block()), _ -> new ArrayList<>())
+                        .add(Session.read(in));
+            }
+        }
+        byKey.forEach((key, sessions) -> add(Bytes.of(key), sessions));
+    }
+
+    private void add(byte[] key, List<Session> sessions) {
+        sessions.sort(Comparator.comparingLong(Session::start));
+        for (int from = 0, to; from < sessions.size(); from = to) {
+            long start = sessions.get(from).start;
+            long end = sessions.get(from).end;
+            begin();
+            for (to = from; to < sessions.size() && sessions.get(to).start < end; to++) {
+                end = Math.max(end, sessions.get(to).end);
+                merge(sessions.get(to));
+            }
+            store(key, start, end);
+        }
+    }
+
+    /// Stores the current accumulator, merged with the stored sessions that it overlaps.
+    private void store(byte[] key, long from, long to) {
+        long start = from;
+        long end = to;
+        byte[] first = stored(key, from + 1);
+        byte[] last = stored(key, Long.MAX_VALUE);
+        for (var entry = context.store().first(first, last);
+                entry.isPresent();
+                entry = context.store().first(first, last)) {
+            Session other = Session.read(new ByteReader(entry.get().getValue()));
+            if (other.start >= end) {
+                break;
+            }
+            start = Math.min(start, other.start);
+            end = Math.max(end, other.end);
+            merge(other);
+            context.store().delete(entry.get().getKey());
+            timers.cancel(other.end - 1, key);
+        }
+        cells.write(0, scratch);
+        context.store()
+                .put(
+                        stored(key, end),
+                        new ByteWriter()
+                                .number(start)
+                                .number(end)
+                                .drain(scratch)
+                                .take());
+        timers.set(end - 1, key);
+    }
+
+    private byte[] stored(byte[] key, long end) {
+        return context.key('s')
+                .block(key)
+                .sortable(end)
+                .octet(Partitions.of(key))
+                .take();
+    }
+
+    private void begin() {
+        cells.clear();
+        cells.grow(1);
+    }
+
+    private void merge(Session session) {
+        cells.merge(0, context.reader(Bytes.of(session.accumulator)));
+    }
+
+    @Override
+    public boolean fire() {
+        return timers.fire(eventTime(), (time, key, _) -> {
+            byte[] stored = stored(key, time + 1);
+            Session session =
+                    Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
+            context.store().delete(stored);
+            begin();
+            merge(session);
+            Object decoded = aggregation.key().codec().read(new ByteReader(key));
+            context.emit(
+                    aggregation.results().create(decoded, Window.of(session.start, session.end), cells.result(0)),
+                    time);
+        });
+    }
+
+    @Override
+    public long nextDue() {
+        return timers.nextDue();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.hypha.stream.internal.operator;
+
+import dev.hypha.stream.internal.data.ByteReader;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/// The timers of a step, in its state. A timer fires when event time has passed it.
+final class Timers {
+    private static final char SECTION = 't';
+    private static final byte[] NOTHING = {};
+
+    /// Handles a timer.
+    @FunctionalInterface
+    interface Handler {
+        void fire(long time, byte[] key, byte[] content);
+    }
+
+    private final StepContext context;
+    private final byte[] end;
+
+    /// No timer is stored before this key. Searches begin here, so that RocksDB does not pass deleted timers again.
+    private byte[] cursor;
+
+    Timers(StepContext context) {
+        this.context = context;
+        this.cursor = context.key(SECTION).take();
+        this.end = context.key((char) (SECTION + 1)).take();
+    }
+
+    private byte[] stored(long time, byte[] order, byte[] key) {
+        return context.key(SECTION)
+                .sortable(time)
+                .block(order)
+                .block(key)
+                .octet(Partitions.of(key))
+                .take();
+    }
+
+    void set(long time, byte[] key) {
+        set(time, NOTHING, key, NOTHING);
+    }
+
+    /// Sets a timer with a content.
+    ///
+    /// @param order distinguishes and sorts the timers of one millisecond
+    void set(long time, byte[] order, byte[] key, byte[] content) {
+        byte[] stored = stored(time, order, key);
+        context.store().put(stored, content);
+        if (Arrays.compareUnsigned(stored, cursor) < 0) {
+            cursor = stored;
+        }
+    }
+
+    void cancel(long time, byte[] key) {
+        context.store().delete(stored(time, NOTHING, key));
+    }
+
+    private Optional<Map.Entry<byte[], byte[]>> first() {
+        var first = context.store().first(cursor, end);
+        cursor = first.map(Map.Entry::getKey).orElse(end);
+        return first;
+    }
+
+    /// See [KeyedOperator#nextDue].
+    long nextDue() {
+        return first().map(timer -> StoredKeys.afterSection(timer.getKey()).sortable() + 1)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /// See [KeyedOperator#fire].
+    boolean fire(long eventTime, Handler handler) {
+        for (var timer = first(); timer.isPresent(); timer = first()) {
+            ByteReader in = StoredKeys.afterSection(timer.get().getKey());
+            long time = in.sortable();
+            if (time >= eventTime) {
+                break;
+            } else if (!context.hasRoom()) {
+                return false;
+            }
+            context.store().delete(timer.get().getKey());
+            in.block(); // the order
+            handler.fire(time, in.block(), timer.get().getValue());
+        }
+        return true;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.hypha.stream.internal.operator;
+
+import dev.hypha.stream.Window;
+import dev.hypha.stream.internal.data.Batch;
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.data.ByteWriter;
+import java.util.List;
+
+/// Aggregates tumbling, sliding and calendar windows. It fires them in the order of their ends, partition by partition.
+final class WindowOperator extends KeyedOperator {
+    private final Aggregation aggregation;
+    private final Windowing.Grid grid;
+    private final Partials partials;
+    private final PaneBlocks blocks;
+    private final Batch punctual = new Batch();
+
+    /// For each partition, the end of the last window that has fired, and of the next one.
+    private final long[] fired = new long[Partitions.COUNT];
+
+    private final long[] due = new long[Partitions.COUNT];
+
+    WindowOperator(StepContext context, Aggregation aggregation, Windowing.Grid grid) {
+        super(context);
+        this.aggregation = aggregation;
+        this.grid = grid;
+        this.partials = new Partials(context, aggregation, grid);
+        this.blocks = new PaneBlocks(context, aggregation);
+        for (int partition = 0; partition < Partitions.COUNT; partition++) {
+            fired[partition] = context.store()
+                    .get(firedKey(partition))
+                    .map(bytes -> new ByteReader(bytes).number())
+                    .orElse(Long.MIN_VALUE);
+            schedule(partition);
+        }
+    }
+
+    private byte[] firedKey(int partition) {
+        return context.key('f').octet(partition).take();
+    }
+
+    private void schedule(int partition) {
+        due[partition] = blocks.isEmpty(partition)
+                ? Long.MAX_VALUE
+                : grid.endAfter(Math.max(fired[partition], blocks.firstPane(partition)));
+    }
+
+    private boolean isLate(long time) {
+        return time < eventTime() && grid.endAfter(time) <= eventTime();
+    }
+
+    @Override
+    public void accept(Batch batch) {
+        if (!isLate(batch.earliest())) {
+            partials.add(batch, sample);
+            return;
+        }
+        for (int row = 0; row < batch.size(); row++) {
+            long time = batch.times()[row];
+            if (isLate(time)) {
+                long end = grid.endAfter(time);
+                aggregation.late(batch.rows()[row], time, Window.of(grid.start(end), end), context);
+            } else {
+                punctual.add(batch.rows()[row], time);
+            }
+        }
+        partials.add(punctual, sample);
+        punctual.clear();
+    }
+
+    @Override
+    public void flush(long time) {
+        if (partials.nextDue() <= time) {
+            partials.flush();
+        }
+    }
+
+    @Override
+    public void receive(List<ByteReader> mail) {
+        for (ByteReader in : mail) {
+            while (in.hasMore()) {
+                int partition = in.octet();
+                blocks.add(partition, in.number(), in.block());
+                schedule(partition);
+            }
+        }
+    }
+
+    @Override
+    public boolean fire() {
+        for (long end = firstDue(); end <= eventTime() && end != Long.MAX_VALUE; end = firstDue()) {
+            if (!fire(end)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean fire(long end) {
+        Object window = grid.label(end);
+        long stillNeeded = grid.start(grid.endAfter(end));
+        for (int partition = 0; partition < Partitions.COUNT; partition++) {
+            if (due[partition] == end) {
+                if (!context.hasRoom()) {
+                    return false;
+                }
+                blocks.aggregate(
+                        partition,
+                        end,
+                        (key, value) -> context.emit(aggregation.results().create(key, window, value), end - 1));
+                blocks.deleteBefore(partition, stillNeeded);
+                if (stillNeeded < end) { // the remaining panes do not show that this window has fired
+                    fired[partition] = end;
+                    context.store()
+                            .put(
+                                    firedKey(partition),
+                                    new ByteWriter().number(end).take());
+                }
+                schedule(partition);
+            }
+        }
+        return true;
+    }
+
+    private long firstDue() {
+        long first = Long.MAX_VALUE;
+        for (long end : due) {
+            first = Math.min(first, end);
+        }
+        return first;
+    }
+
+    @Override
+    public long nextDue() {
+        return Math.min(firstDue(), partials.nextDue());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.hypha.stream.internal.state;
+
+import dev.hypha.checkpoint.CheckpointCatalog;
+import dev.hypha.stream.internal.state.Checkpoint.Chunk;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Packs blocks of bytes into the chunks of a checkpoint. A block is never divided, so each chunk can be read alone.
+public final class ChunkWriter {
+    /// The size at which writers should end a block.
+    public static final int BLOCK_BYTES = 1 << 17;
+
+    private final Archive archive;
+    private final long number;
+    private final String prefix;
+    private final List<byte[]> blocks = new ArrayList<>();
+    private final List<Chunk> written = new ArrayList<>();
+    private int bytes;
+    private int parts;
+
+    /// Begins one worker's share.
+    ///
+    /// @param prefix unique among all workers that the job ever has
+    public ChunkWriter(Archive archive, long number, String prefix) {
+        this.archive = archive;
+        this.number = number;
+        this.prefix = prefix;
+    }
+
+    public void add(byte[] block) {
+        if (bytes + block.length > CheckpointCatalog.CHUNK_BYTES) {
+            store();
+        }
+        blocks.add(block);
+        bytes += block.length;
+    }
+
+    private void store() {
+        if (bytes > 0) {
+            ByteBuffer content = ByteBuffer.allocate(bytes);
+            blocks.forEach(content::put);
+            Chunk chunk = new Chunk(number, prefix + "-" + parts++, bytes);
+            archive.store().save(archive.key(chunk), content.flip());
+            written.add(chunk);
+        }
+        blocks.clear();
+        bytes = 0;
+    }
+
+    /// Stores some last blocks, and returns the chunks since the previous call.
+    public List<Chunk> finish(List<byte[]> last) {
+        last.forEach(this::add);
+        store();
+        List<Chunk> chunks = List.copyOf(written);
+        written.clear();
+        return chunks;
+    }
+}

@@ -1,0 +1,133 @@
+package dev.hypha.stream.internal.state;
+
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.state.Checkpoint.Chunk;
+import dev.hypha.stream.spi.StateStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Logs the changes of a worker's state, so that a checkpoint only stores those. It stores a full copy instead when the
+/// changes have outgrown the last one. The format does not depend on the store, or on the number of workers.
+public final class LoggedState implements StateStore {
+    private static final long LOG_BYTES_MAX = 64 << 20;
+    private static final int LOGS_MAX = 200;
+
+    private final StateStore store;
+    private final ByteWriter block = new ByteWriter();
+    private final List<byte[]> log = new ArrayList<>();
+    private long logBytes;
+    private boolean needsCopy = true;
+    private int logs;
+
+    // The thread that stores a checkpoint sets these. There is one checkpoint at a time.
+    private volatile List<Chunk> chain = List.of();
+    private volatile long room = LOG_BYTES_MAX;
+
+    public LoggedState(StateStore store) {
+        this.store = store;
+    }
+
+    /// Applies the entries of a chunk whose keys pass a test.
+    public void restore(byte[] chunk, Predicate<byte[]> isWanted) {
+        for (ByteReader in = new ByteReader(chunk); in.hasMore(); ) {
+            byte[] key = in.block();
+            Optional<byte[]> value = in.flag() ? Optional.of(in.block()) : Optional.empty();
+            if (isWanted.test(key)) {
+                value.ifPresentOrElse(present -> store.put(key, present), () -> store.delete(key));
+            }
+        }
+    }
+
+    /// Whether the next checkpoint should come early, while it can still store the log.
+    public boolean wantsCheckpoint() {
+        return !needsCopy && logBytes > LOG_BYTES_MAX / 2;
+    }
+
+    /// Captures the state. The result stores it, on any thread, and returns all chunks that restore it.
+    public Function<ChunkWriter, List<Chunk>> capture() {
+        endBlock();
+        List<byte[]> changes = List.copyOf(log);
+        boolean copies = needsCopy || (logBytes > 0 && ++logs > LOGS_MAX);
+        long left = room - logBytes;
+        room = copies ? LOG_BYTES_MAX : left;
+        log.clear();
+        logBytes = 0;
+        needsCopy = false;
+        if (copies) {
+            logs = 0;
+            StateStore.Snapshot snapshot = store.snapshot();
+            return chunks -> copy(snapshot, chunks);
+        }
+        return chunks -> {
+            List<Chunk> longer = Stream.concat(chain.stream(), chunks.finish(changes).stream())
+                    .toList();
+            chain = longer;
+            return longer;
+        };
+    }
+
+    private List<Chunk> copy(StateStore.Snapshot snapshot, ChunkWriter chunks) {
+        ByteWriter out = new ByteWriter();
+        try (snapshot) {
+            snapshot.forEach((key, value) -> {
+                if (out.block(key).flag(true).block(value).size() >= ChunkWriter.BLOCK_BYTES) {
+                    chunks.add(out.take());
+                }
+            });
+        }
+        chain = chunks.finish(List.of(out.take()));
+        room = chain.stream().mapToLong(Chunk::bytes).sum();
+        return chain;
+    }
+
+    private void endBlock() {
+        logBytes += block.size();
+        log.add(block.take());
+        if (logBytes > Math.min(room, LOG_BYTES_MAX)) {
+            needsCopy = true;
+            log.clear();
+        }
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {
+        store.put(key, value);
+        if (!needsCopy && block.block(key).flag(true).block(value).size() >= ChunkWriter.BLOCK_BYTES) {
+            endBlock();
+        }
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        store.delete(key);
+        if (!needsCopy && block.block(key).flag(false).size() >= ChunkWriter.BLOCK_BYTES) {
+            endBlock();
+        }
+    }
+
+    @Override
+    public Optional<byte[]> get(byte[] key) {
+        return store.get(key);
+    }
+
+    @Override
+    public Optional<Map.Entry<byte[], byte[]>> first(byte[] from, byte[] to) {
+        return store.first(from, to);
+    }
+
+    @Override
+    public StateStore.Snapshot snapshot() {
+        return store.snapshot();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.hypha.stream.internal.worker;
+
+import dev.hypha.ChannelException;
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.jobs.internal.JobJournal;
+import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.stream.StreamException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Why an execution has ended.
+public final class Breakdown extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(Breakdown.class);
+
+    /// What the driver must do about it.
+    public enum Cause {
+        /// A node, a connection or a store has failed. Another execution may succeed.
+        LOST,
+        /// The restored checkpoint cannot be read.
+        DAMAGED,
+        /// A sink has results of a later checkpoint than the restored one.
+        OVERTAKEN,
+        /// The job cannot continue.
+        FATAL
+    }
+
+    private final Cause why;
+
+    public Breakdown(Cause why, String message) {
+        super(JobJournal.cut(message), null, false, false);
+        this.why = why;
+    }
+
+    /// Classifies a failure.
+    ///
+    /// @param where the step or worker that has failed
+    public static Breakdown of(String where, Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case Breakdown known -> known;
+            case StreamException _ -> new Breakdown(Cause.FATAL, message);
+            case CheckpointException e
+            when e.kind() == CheckpointException.Kind.CORRUPT -> new Breakdown(Cause.DAMAGED, message);
+            case CheckpointException e -> new Breakdown(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
+            case IOException _, UncheckedIOException _, ChannelException _ ->
+                new Breakdown(Cause.LOST, where + ": " + failure);
+            case OutOfMemoryError _ ->
+                new Breakdown(
+                        Cause.FATAL,
+                        where + " ran out of memory; use more workers, a larger heap, or the state type rocksdb");
+            default -> {
+                LOG.error("{} has failed", where, failure);
+                yield new Breakdown(Cause.FATAL, where + " threw " + failure + origin(failure));
+            }
+        };
+    }
+
+    private static String origin(Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .filter(frame -> !frame.getClassName().startsWith("java."))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+    }
+
+    public Cause why() {
+        return why;
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}

@@ -1,0 +1,135 @@
+package dev.hypha.stream.internal.worker;
+
+import dev.hypha.stream.internal.data.Batch;
+import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.data.Codec;
+import dev.hypha.stream.internal.operator.Operator;
+import dev.hypha.stream.internal.plan.Step;
+import dev.hypha.stream.internal.state.Checkpoint;
+import dev.hypha.stream.internal.state.ChunkWriter;
+import java.io.Closeable;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// Keeps the results of one output as bytes, until the sink has them. They are part of every checkpoint until then, so
+/// a slow sink does not delay checkpoints. When too many wait, the job stops reading.
+final class Outbox implements Operator, Closeable {
+    private static final long BYTES_MAX = 48 << 20;
+    private static final int PARCELS_MAX = 64;
+
+    private final Step step;
+    private final Seat seat;
+    private final Codec codec;
+    private final String lane;
+    private final Publisher publisher;
+    private final Set<Parcel> restored = new HashSet<>();
+    private final ByteWriter block = new ByteWriter();
+    private final List<byte[]> blocks = new ArrayList<>();
+    private List<Parcel> sealed = List.of();
+    private long sealedBytes;
+    private long openBytes;
+    private long count;
+
+    Outbox(Step step, Step.Write write, Seat seat) {
+        this.step = step;
+        this.seat = seat;
+        this.codec = write.codec();
+        this.lane = lane(seat.launch().point().history(), seat.worker());
+        int unverified = seat.launch().point().verifies()
+                ? Math.max(seat.workers(), seat.base().shares().size())
+                : 0;
+        this.publisher = new Publisher(
+                step,
+                seat,
+                lane,
+                IntStream.range(0, unverified)
+                        .mapToObj(worker -> lane(seat.base().history(), worker))
+                        .filter(this::owns)
+                        .toList());
+        if (seat.restores(step)) {
+            seat.base()
+                    .unpublished()
+                    .filter(each -> each.output().equals(step.label()) && owns(each.lane()))
+                    .forEach(each -> {
+                        Parcel parcel = new Parcel(
+                                each.lane(),
+                                each.number(),
+                                each.count(),
+                                each.chunks().stream().map(seat::read).toList());
+                        restored.add(parcel);
+                        publisher.add(parcel);
+                    });
+        }
+    }
+
+    private String lane(Checkpoint.History history, int worker) {
+        return history.id() + "." + step.name() + "." + worker;
+    }
+
+    private boolean owns(String other) {
+        return Integer.parseInt(other.substring(other.lastIndexOf('.') + 1)) % seat.workers() == seat.worker();
+    }
+
+    @Override
+    public void accept(Batch batch) {
+        Object[] rows = batch.rows();
+        for (int row = 0; row < batch.size(); row++) {
+            codec.write(rows[row], block);
+            if (block.size() >= ChunkWriter.BLOCK_BYTES) {
+                openBytes += block.size();
+                blocks.add(block.take());
+            }
+        }
+        count += batch.size();
+    }
+
+    boolean isFull() {
+        return sealedBytes + openBytes >= BYTES_MAX || sealed.size() >= PARCELS_MAX;
+    }
+
+    boolean wantsCheckpoint() {
+        return seat.job().isExactlyOnce() && openBytes >= BYTES_MAX / 2;
+    }
+
+    /// Ends a round, and lets the sink publish what it may.
+    Report.OfOutput end(Round round) {
+        boolean isExact = seat.job().isExactlyOnce();
+        if (count > 0
+                && (round.checkpoint() > 0 || (!isExact && publisher.waiting().size() < 2))) {
+            blocks.add(block.take());
+            publisher.add(new Parcel(lane, isExact ? round.checkpoint() : 0, count, blocks));
+            blocks.clear();
+            openBytes = 0;
+            count = 0;
+        }
+        publisher.proceed(round);
+        sealed = publisher.waiting();
+        sealedBytes = sealed.stream().mapToLong(parcel -> parcel.bytes).sum();
+        restored.retainAll(sealed);
+        Report.Flow flow = publisher.isVerifying()
+                ? Report.Flow.VERIFYING
+                : !restored.isEmpty() ? Report.Flow.REPLAYING : isFull() ? Report.Flow.FULL : Report.Flow.OPEN;
+        return new Report.OfOutput(
+                step.index(),
+                count + sealed.stream().mapToLong(parcel -> parcel.count).sum(),
+                flow,
+                publisher.trouble(round.now()));
+    }
+
+    /// Captures the waiting results. The function stores them, on any thread.
+    Function<ChunkWriter, List<Checkpoint.Unpublished>> capture() {
+        List<Parcel> parcels = sealed;
+        return chunks -> parcels.stream()
+                .map(parcel -> parcel.store(step.label(), chunks))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        publisher.close();
+    }
+}

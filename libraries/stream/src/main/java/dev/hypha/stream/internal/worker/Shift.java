@@ -1,0 +1,44 @@
+package dev.hypha.stream.internal.worker;
+
+import dev.hypha.stream.spi.StateStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// What all steps of a worker share during a round: its order, its deadline, and the account of their time.
+final class Shift {
+    final Seat seat;
+    final StateStore store;
+    final List<Outbox> outboxes = new ArrayList<>();
+    Round round = new Round(0, 0, Long.MIN_VALUE, Long.MIN_VALUE, new Round.Pace(0, false, false), 0, 0);
+
+    /// The latest event time in the current read of a partition.
+    long observed;
+
+    /// The time of all steps so far.
+    long spentNanos;
+
+    private long deadline;
+
+    Shift(Seat seat, StateStore store) {
+        this.seat = seat;
+        this.store = store;
+    }
+
+    long nanos() {
+        return seat.nanos().getAsLong();
+    }
+
+    void allow(int millis) {
+        deadline = nanos() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    boolean hasRoom() {
+        for (Outbox outbox : outboxes) {
+            if (outbox.isFull()) {
+                return false;
+            }
+        }
+        return nanos() - deadline < 0;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.hypha.stream.internal.worker;
+
+import dev.hypha.stream.internal.data.Batch;
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.data.ColumnArrays;
+import dev.hypha.stream.internal.operator.KeyedOperator;
+import dev.hypha.stream.internal.operator.Operator;
+import dev.hypha.stream.internal.operator.Partitions;
+import dev.hypha.stream.internal.operator.StepContext;
+import dev.hypha.stream.internal.plan.Step;
+import dev.hypha.stream.internal.state.Checkpoint;
+import dev.hypha.stream.spi.StateStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the operator of one step to those of the following steps, and counts its work.
+final class Station implements StepContext {
+    final Step step;
+    private final Shift shift;
+    private final int stateId;
+    private final List<Station> following = new ArrayList<>();
+    private final Batch emitted = new Batch();
+    private final ByteWriter[] mail;
+    private Operator operator = this::forward;
+    private @Nullable Station aside;
+    private long in;
+    private long out;
+    private long setAside;
+    private long nanos;
+
+    /// Work of a step.
+    @FunctionalInterface
+    interface Work {
+        void run() throws IOException;
+    }
+
+    Station(Step step, Shift shift) {
+        this.step = step;
+        this.shift = shift;
+        this.stateId = step.stateId();
+        this.mail = Stream.generate(ByteWriter::new).limit(shift.seat.workers()).toArray(ByteWriter[]::new);
+    }
+
+    void operate(Operator created) {
+        operator = created;
+    }
+
+    KeyedOperator keyed() {
+        return (KeyedOperator) operator;
+    }
+
+    void connect(Station next) {
+        if (next.step.work() instanceof Step.Aside) {
+            aside = next;
+        } else {
+            following.add(next);
+        }
+    }
+
+    /// Runs work, and passes on all that it emits. Its time and its failures are attributed to this step.
+    void perform(Work work) {
+        long before = shift.nanos() - shift.spentNanos;
+        try {
+            work.run();
+            flush();
+        } catch (IOException | RuntimeException e) {
+            throw Breakdown.of(step.label(), e);
+        }
+        long own = shift.nanos() - shift.spentNanos - before;
+        nanos += own;
+        shift.spentNanos += own;
+    }
+
+    private void flush() {
+        if (emitted.size() > 0) {
+            forward(emitted);
+            emitted.clear();
+        }
+        if (aside != null) {
+            aside.flush();
+        }
+    }
+
+    void emitColumns(ColumnArrays<?> columns, int rows) {
+        flush();
+        if (rows > 0) {
+            emitted.wrap(columns, rows);
+            flush();
+        }
+    }
+
+    long passedOn() {
+        return out;
+    }
+
+    long mailBytes() {
+        long bytes = 0;
+        for (ByteWriter each : mail) {
+            bytes += each.size();
+        }
+        return bytes;
+    }
+
+    byte[] takeMail(int worker, boolean flag) {
+        return new ByteWriter().flag(flag).drain(mail[worker]).take();
+    }
+
+    Report.OfStep report() {
+        Checkpoint.Totals totals = new Checkpoint.Totals(in, out, setAside);
+        return operator instanceof KeyedOperator keyed
+                ? new Report.OfStep(
+                        totals, nanos, keyed.nextDue(), keyed.sample().majority())
+                : new Report.OfStep(totals, nanos, Long.MAX_VALUE, Optional.empty());
+    }
+
+    @Override
+    public void emit(Object event, long time) {
+        if (emitted.add(
+                Objects.requireNonNull(event, "the step produced null; use filter or flatMap to leave an event out"),
+                time)) {
+            flush();
+        }
+    }
+
+    @Override
+    public void forward(Batch batch) {
+        out += batch.size();
+        for (Station next : following) {
+            next.in += batch.size();
+            next.perform(() -> next.operator.accept(batch));
+        }
+    }
+
+    @Override
+    public boolean setAside(Object event) {
+        setAside++;
+        if (aside != null) {
+            aside.in++;
+            aside.emit(event, 0);
+        }
+        return aside != null;
+    }
+
+    @Override
+    public void observe(long time) {
+        shift.observed = Math.max(shift.observed, time);
+    }
+
+    @Override
+    public long now() {
+        return shift.round.now();
+    }
+
+    @Override
+    public long round() {
+        return shift.round.number();
+    }
+
+    @Override
+    public long latestEvent() {
+        return shift.round.latestEvent();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return shift.hasRoom();
+    }
+
+    @Override
+    public StateStore store() {
+        return shift.store;
+    }
+
+    @Override
+    public ByteWriter key(char section) {
+        return new ByteWriter().fixed(stateId).octet(section);
+    }
+
+    @Override
+    public ByteReader reader(byte[] bytes) {
+        return shift.seat.reader(bytes);
+    }
+
+    @Override
+    public ByteWriter mail(int partition) {
+        return mail[Partitions.owner(partition, mail.length)];
+    }
+
+    @Override
+    public String label() {
+        return step.label();
+    }
+}
