@@ -70,6 +70,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>stream</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

@@ -3,6 +3,8 @@ package dev.hypha.samples;
 import dev.hypha.samples.billing.BillingSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
+import dev.hypha.samples.stream.Components;
+import dev.hypha.samples.stream.StreamSample;
 import dev.hypha.samples.workers.QuietLog;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +25,11 @@ public final class Samples {
                     "rollout",
                     "a change goes to four tenants in waves, fails, and is rolled back",
                     RolloutSample::main),
+            new Sample(
+                    "stream",
+                    "three workers count growing files exactly once, and one is killed twice",
+                    StreamSample::main),
+            new Sample("components", "a stream of edges updates the connected components of a graph", Components::main),
             new Sample("quickstart", "word count on three worker processes, as ./hypha quickstart", Quickstart::main));
 
     private Samples() {}

@@ -3,6 +3,7 @@ package dev.hypha.stream;
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobView;
@@ -108,6 +109,21 @@ public final class StreamCluster {
                 : List.of();
     }
 
+    /// Lists the jobs repeatedly. It remembers the master's node, so each list takes one call.
+    @FunctionalInterface
+    public interface Listing {
+        /// All stream jobs. Throws a [StreamException] if no master answers.
+        List<StreamStatus> jobs() throws InterruptedException;
+    }
+
+    /// A listing for a caller that polls.
+    public static Listing listing(DistributedRuntime runtime) {
+        MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
+        return () -> ask(() -> master.jobs(new MasterRequest.Jobs(""), PATIENCE)).stream()
+                .map(StreamStatus::of)
+                .toList();
+    }
+
     /// A node that can run workers of streams.
     ///
     /// @param slots how many it can run: its resource `stream-slots`, or the number of its processors
@@ -132,6 +148,11 @@ public final class StreamCluster {
             new MasterClient(runtime, StreamKind.STREAM).ensure(new StoreSettings(store, options), PATIENCE);
             return true;
         });
+    }
+
+    /// The node that has the master of streams, if one answers.
+    public static Optional<NodeId> master(DistributedRuntime runtime) throws InterruptedException {
+        return new MasterClient(runtime, StreamKind.STREAM).find();
     }
 
     /// Asks the master. If nodes are about to replace a lost one, this waits for it.

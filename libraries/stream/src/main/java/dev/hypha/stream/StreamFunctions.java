@@ -9,6 +9,7 @@ import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.MasterTask;
 import dev.hypha.jobs.internal.NodeHeartbeat;
@@ -63,6 +64,13 @@ final class StreamFunctions {
     /// Answers a client. Nodes use another function, so that a policy can distinguish them.
     @DistributedFunction(name = "dev.hypha.stream.serve", idempotent = true)
     static String serve(String request) {
+        if (request.isEmpty()) { // asks who leads; without JSON, whose classes would slow commands that have no streams
+            MasterAnswer answer = MasterTask.ask(TaskContext.current(), StreamKind.STREAM, new MasterRequest.Who());
+            return answer instanceof MasterAnswer.Elsewhere none
+                            && none.attends().isEmpty()
+                    ? ""
+                    : Messages.write(answer);
+        }
         if (!Messages.isOfClient(Messages.read(request, MasterRequest.class))) {
             throw new IllegalArgumentException("only nodes send this request, by dev.hypha.stream.coordinate");
         }

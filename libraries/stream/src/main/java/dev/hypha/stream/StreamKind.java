@@ -14,6 +14,7 @@ import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.stream.internal.cluster.Messages;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /// Streams as a kind of job.
 final class StreamKind implements JobKind {
@@ -28,6 +29,13 @@ final class StreamKind implements JobKind {
 
     @Override
     public JobKind.Question<?> ask(MasterRequest request) {
+        if (request instanceof MasterRequest.Who) {
+            return new JobKind.Question<>(
+                    StreamFunctionsCalls.serve(""),
+                    answer -> answer.isEmpty()
+                            ? new MasterAnswer.Elsewhere(Optional.empty())
+                            : Messages.read(answer, MasterAnswer.class));
+        }
         String message = Messages.write(request);
         return new JobKind.Question<>(
                 Messages.isOfClient(request)

@@ -76,6 +76,12 @@ public final class MasterClient {
         }
     }
 
+    private JobException refused(Failure failure) {
+        return new JobException(
+                Kind.MASTER,
+                "no master of " + kind.name() + " jobs can be asked: " + failure.code() + " " + failure.message());
+    }
+
     private JobException noneAnswers(Duration patience) {
         return new JobException(
                 Kind.MASTER,
@@ -168,7 +174,9 @@ public final class MasterClient {
     /// @param attended the settings with which registering nodes would start a new master
     /// @param complete whether all nodes that may lead have answered; if not, there may be a leader that was not
     ///     seen
-    public record View(Optional<Leader> leader, Optional<StoreSettings> attended, boolean complete) {}
+    /// @param denial the refusal by a policy, if that is the only reason why the view is incomplete
+    public record View(
+            Optional<Leader> leader, Optional<StoreSettings> attended, boolean complete, Optional<Failure> denial) {}
 
     /// Asks all nodes whether they lead, repeatedly until one does or it is certain that none does.
     ///
@@ -181,6 +189,9 @@ public final class MasterClient {
             long waited = System.nanoTime() - start;
             if (seen.leader().isPresent() || (seen.complete() && (waited > MEETING.toNanos() || hasMetAll(runtime)))) {
                 return seen;
+            }
+            if (seen.denial().isPresent()) {
+                throw refused(seen.denial().get());
             }
             if (waited > patience.toNanos()) {
                 throw noneAnswers(patience);
@@ -216,6 +227,9 @@ public final class MasterClient {
                 throw new JobException(
                         Kind.MASTER, "no master can be started with " + settings.text() + ": " + threw.message());
             }
+            if (failed.failure() instanceof Failure.Denied || failed.failure() instanceof Failure.Incompatible) {
+                throw refused(failed.failure());
+            }
             note(failed.failure().code() + " " + failed.failure().message());
         }
         ask(new MasterRequest.Workers(), patience);
@@ -240,9 +254,12 @@ public final class MasterClient {
         List<Leader> leaders = new ArrayList<>();
         List<StoreSettings> attended = new ArrayList<>();
         boolean complete = !asked.isEmpty();
+        Optional<Failure> denial = Optional.empty();
         for (Map.Entry<NodeId, Sent<?>> each : asked.entrySet()) {
             Optional<MasterAnswer> answer = answer(each.getKey(), each.getValue());
-            complete &= answer.isPresent() || cannotLead(each.getValue());
+            Optional<Failure> denied = each.getValue().failure().filter(Failure.Denied.class::isInstance);
+            denial = denial.or(() -> denied);
+            complete &= answer.isPresent() || denied.isPresent() || cannotLead(each.getValue());
             switch (answer.orElse(MasterAnswer.Elsewhere.UNATTENDED)) {
                 case MasterAnswer.Leading(long term, StoreSettings settings) ->
                     leaders.add(new Leader(each.getKey(), term, settings));
@@ -256,7 +273,8 @@ public final class MasterClient {
                         .filter(StoreSettings::isPermanent)
                         .findFirst()
                         .or(() -> attended.stream().findFirst()),
-                complete);
+                complete && denial.isEmpty(),
+                complete ? denial : Optional.empty());
     }
 
     /// Whether the node does not know this kind of job, or has ended meanwhile.

@@ -66,6 +66,21 @@ class MasterTest {
     }
 
     @Test
+    void anEndlessJobOutlivesAnyNumberOfDriversThatLastAWhile() {
+        Master master = new Master(List.of(), BEGIN);
+        String id = views(master.on(
+                        new MasterRequest.Submit("00000001", new PlainJob("views", StoreSettings.IN_MEMORY, true)),
+                        BEGIN))
+                .getFirst()
+                .id();
+        for (int attempt = 1; attempt <= 10_000; attempt++) {
+            Instant now = BEGIN.plus(Duration.ofHours(attempt));
+            assertEquals(DriverOrder.GO, order(master.on(report(new DriverId(id, attempt), 1, List.of()), now)));
+            master.tick(now, Set.of(node(1)));
+        }
+    }
+
+    @Test
     void aSubmissionThatIsSentTwiceIsOneJob() {
         Master master = new Master(List.of(), BEGIN);
         JobView first = submit(master, "00000001");

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.DriverLink;
@@ -26,8 +27,10 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// Workers as calls on the nodes that the master assigns. After a loss the job continues with the slots that are left.
+/// Workers as calls on the nodes that the master assigns. The job runs with the slots that it can get, and moves when a
+/// node drains, or when a new node can take one of its workers.
 final class ClusterCrew implements Crew {
     /// How long a launch waits for nodes that may register soon.
     private static final Duration REGISTRATION = Duration.ofSeconds(3);
@@ -49,6 +52,9 @@ final class ClusterCrew implements Crew {
     private final List<Thread> threads = new ArrayList<>();
     private Replies replies = new Replies(0);
     private int execution;
+    private List<NodeId> considered = List.of();
+    private List<NodeId> newcomers = List.of();
+    private long lookedAt;
     private long waitingSince = System.nanoTime();
 
     ClusterCrew(TaskContext task, DriverLink master, Staffing staffing, Function<String, Call<?>> work) {
@@ -73,10 +79,12 @@ final class ClusterCrew implements Crew {
 
     @Override
     public Optional<String> launch(Launch launch) throws InterruptedException {
+        if (task.runtime().self().state() != NodeInfo.State.ACTIVE) {
+            return Optional.of("the driver's node leaves, and another one takes over");
+        }
         boolean isEarly = System.nanoTime() - waitingSince < REGISTRATION.toNanos();
         List<NodeId> candidates = candidates();
-        MasterAnswer.Slots slots = master.allocate(new MasterRequest.Allocate(
-                master.id(), execution, staffing.workers(), staffing.perNode(), candidates, isEarly));
+        MasterAnswer.Slots slots = allocate(candidates, isEarly);
         if (slots.nodes().isEmpty()) {
             return Optional.of(
                     isEarly
@@ -93,11 +101,48 @@ final class ClusterCrew implements Crew {
                                                     .toList());
         }
         execution++;
+        considered = candidates;
+        newcomers = List.of();
+        lookedAt = System.nanoTime();
         replies = new Replies(slots.nodes().size());
         for (NodeId node : slots.nodes()) {
             start(new WorkerTask.Start(launch, remotes.size(), slots.nodes(), task.node()), node, replies);
         }
         return Optional.empty();
+    }
+
+    /// Other streams may never free their slots, so the job settles for fewer than it wants.
+    private MasterAnswer.Slots allocate(List<NodeId> candidates, boolean isEarly) throws InterruptedException {
+        for (int wanted = staffing.workers(); ; ) {
+            MasterAnswer.Slots slots = master.allocate(new MasterRequest.Allocate(
+                    master.id(), execution, wanted, staffing.perNode(), candidates, isEarly));
+            wanted = Math.min(wanted, slots.capacity()) - 1;
+            if (!slots.nodes().isEmpty() || isEarly || wanted < 1) {
+                return slots;
+            }
+        }
+    }
+
+    @Override
+    public Optional<String> reasonToMove(boolean mayGrow) {
+        List<NodeId> used = remotes.stream().map(Remote::node).distinct().toList();
+        List<NodeId> active = MasterClient.active(task.runtime());
+        Optional<String> leaving = Stream.concat(used.stream(), Stream.of(task.node()))
+                .filter(node -> !active.contains(node))
+                .findAny()
+                .map(node -> "node " + node + " leaves");
+        if (leaving.isPresent()
+                || !mayGrow
+                || used.size() == staffing.workers()
+                || System.nanoTime() - lookedAt < REGISTRATION.toNanos()) {
+            return leaving;
+        }
+        // A node that is seen twice has had time to register.
+        List<NodeId> before = newcomers;
+        lookedAt = System.nanoTime();
+        newcomers =
+                candidates().stream().filter(node -> !considered.contains(node)).toList();
+        return newcomers.stream().filter(before::contains).findAny().map(node -> "node " + node + " can take a worker");
     }
 
     private void start(WorkerTask.Start start, NodeId node, Replies into) {
@@ -147,10 +192,14 @@ final class ClusterCrew implements Crew {
     @Override
     public Optional<List<Report>> reports() throws InterruptedException {
         Optional<List<Report>> reports = replies.await();
-        List<NodeId> active = MasterClient.active(task.runtime());
         for (Remote remote : remotes) {
-            if (!active.contains(remote.node)) {
-                throw new Breakdown(Breakdown.Cause.LOST, "node " + remote.node + " drains, or is lost");
+            // A call to a node that was lost before it started would wait for the node's return.
+            if (reports.isEmpty()
+                    && task.runtime().nodes().stream()
+                            .noneMatch(node -> node.id().equals(remote.node)
+                                    && (node.state() == NodeInfo.State.ACTIVE
+                                            || node.state() == NodeInfo.State.DRAINING))) {
+                throw new Breakdown(Breakdown.Cause.LOST, "node " + remote.node + " is lost");
             }
         }
         return reports;

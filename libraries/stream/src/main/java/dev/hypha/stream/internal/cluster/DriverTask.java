@@ -15,6 +15,7 @@ import dev.hypha.stream.internal.driver.Driver;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.worker.Breakdown;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +25,10 @@ import org.slf4j.LoggerFactory;
 /// Runs a driver in a call, and reports to the master.
 public final class DriverTask {
     private static final Logger LOG = LoggerFactory.getLogger(DriverTask.class);
+    private static final Duration GLANCE = Duration.ofMillis(200);
+
+    /// How long the driver of a draining node has for a last checkpoint.
+    private static final Duration HANDOVER = Duration.ofSeconds(2);
 
     private final TaskContext task;
     private final StreamPlan plan;
@@ -45,6 +50,10 @@ public final class DriverTask {
     /// @param work makes the call of a worker from its start
     public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
         if (here.enter(master)) {
+            Thread driving = Thread.currentThread();
+            Thread watcher = Thread.ofVirtual().name("stream-drain").start(() -> endWithDrain(driving));
+            DriverMetrics metrics = DriverMetrics.of(task.runtime());
+            metrics.add(this);
             try (master) {
                 master.start();
                 StreamPlan.Ending ending = drive(job, work);
@@ -52,8 +61,31 @@ public final class DriverTask {
                 master.ended(ending);
             } finally {
                 here.leave(master);
+                metrics.remove(this);
+                watcher.interrupt();
             }
         }
+    }
+
+    /// A drain would wait for this call for ever. The master starts another driver.
+    private void endWithDrain(Thread driving) {
+        try {
+            while (task.runtime().self().state() != NodeInfo.State.DRAINING) {
+                Thread.sleep(GLANCE);
+            }
+            Thread.sleep(HANDOVER);
+            driving.interrupt();
+        } catch (InterruptedException | IllegalStateException e) {
+            LOG.trace("the driver of {} has ended, or its node", plan.name(), e);
+        }
+    }
+
+    String name() {
+        return plan.name();
+    }
+
+    StreamProgress progress() {
+        return progress.get();
     }
 
     private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work) throws InterruptedException {

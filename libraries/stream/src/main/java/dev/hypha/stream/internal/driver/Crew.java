@@ -19,6 +19,13 @@ public interface Crew {
     /// The report of each worker, if all have finished the round.
     Optional<List<Report>> reports() throws InterruptedException;
 
+    /// Why the workers should be launched again, after their state is stored.
+    ///
+    /// @param mayGrow whether more or better slots are a reason
+    default Optional<String> reasonToMove(boolean mayGrow) {
+        return Optional.empty();
+    }
+
     /// Ends all workers, if there are any.
     void halt() throws InterruptedException;
 }

@@ -53,6 +53,7 @@ public final class Driver {
     private @Nullable Execution lost;
     private @Nullable Round running;
     private int losses;
+    private Optional<String> move = Optional.empty();
 
     public Driver(Job job, Crew crew, Surroundings outside) {
         this.job = job;
@@ -136,18 +137,16 @@ public final class Driver {
             return RETRY;
         }
         monitor.launched(point);
+        move = Optional.empty();
         execution = new Execution(job, point, outside.background, now());
         return Duration.ZERO;
     }
 
     private Duration advance(Execution current) throws InterruptedException {
         DriverOrder wanted = order;
-        boolean rests = wanted != DriverOrder.GO || current.isExhausted();
-        if (wanted == DriverOrder.CANCEL
-                && now() - orderedAt > STOP_PATIENCE.toMillis()
-                && (running != null
-                        || current.checkpoints.isIdle()
-                        || now() - orderedAt > 10 * STOP_PATIENCE.toMillis())) {
+        move = move.or(() -> crew.reasonToMove(job.store().isPresent()));
+        boolean rests = wanted != DriverOrder.GO || current.isExhausted() || move.isPresent();
+        if (wanted == DriverOrder.CANCEL && isStopOverdue(current)) {
             outside.log.accept("stops without waiting longer; " + current.last().waiting()
                     + " results are not published until the job is resumed");
             monitor.enter(Phase.STOPPED);
@@ -165,8 +164,20 @@ public final class Driver {
         running = null;
         current.observe(new Barrier(round, reports.get()), now());
         monitor.observe(current, now());
+        if (move.isPresent() && current.isSettled() && !current.isExhausted()) {
+            outside.log.accept("moves its workers, because " + move.get());
+            execution = null;
+            crew.halt();
+            return Duration.ZERO;
+        }
         monitor.enter(rests ? restingPhase(current, wanted) : Phase.RUNNING);
         return phase().isEnd() ? Duration.ZERO : current.pause(now(), rests);
+    }
+
+    /// A stop waits longer for a checkpoint that is being stored than for a sink or a step that blocks.
+    private boolean isStopOverdue(Execution current) {
+        boolean isStuck = running != null && now() - running.now() > STOP_PATIENCE.toMillis();
+        return now() - orderedAt > STOP_PATIENCE.toMillis() * (isStuck || current.checkpoints.isIdle() ? 1 : 10);
     }
 
     private static Phase restingPhase(Execution current, DriverOrder wanted) {

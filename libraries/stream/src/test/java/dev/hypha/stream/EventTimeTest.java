@@ -1,0 +1,282 @@
+package dev.hypha.stream;
+
+import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.stream.ViewColumns.AT;
+import static dev.hypha.stream.ViewColumns.PAGE;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.stream.internal.operator.Windowing;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// When windows close, and what happens to events that miss them.
+@Timeout(300)
+class EventTimeTest {
+    record ViewsByPage(Duration disorder) implements StreamProgram {
+        @Override
+        public void define(Inputs in, Outputs out) {
+            in.events("views", View.class)
+                    .timedBy(AT, disorder)
+                    .keyBy(PAGE)
+                    .window(Days.in(ZoneId.of("Europe/Berlin")))
+                    .count("views-by-page")
+                    .to(out.sink("counts"));
+        }
+    }
+
+    private static WindowedStream<String, View, Window> minutes(Input<View> views) {
+        return views.timedBy(AT, Duration.ZERO).keyBy(PAGE).window(Windows.tumbling(ofSeconds(60)));
+    }
+
+    private static StreamSimulation counting(UnaryOperator<Input<View>> rules, long seed) {
+        return StreamSimulation.of(
+                (in, out) -> minutes(rules.apply(in.events("views", View.class)))
+                        .count("n")
+                        .to(out.sink("counts")),
+                seed);
+    }
+
+    private static Count<String, Window> count(int minute, long count) {
+        return new Count<>("/a", Window.of(60_000L * minute, 60_000L * (minute + 1)), count);
+    }
+
+    @Test
+    void theExampleOfTheGuide() {
+        for (int seed = 0; seed < 50; seed++) {
+            try (var job = StreamSimulation.of(new ViewsByPage(ofSeconds(5)), seed)) {
+                job.send("views", new View("/a", 1, Instant.parse("2026-10-25T00:30:00Z")));
+                job.loseWorker();
+                job.advance(Duration.ofHours(25));
+                assertEquals(List.of(new Count<>("/a", LocalDate.of(2026, 10, 25), 1)), job.received("counts"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void emptySilentAndEndedPartitionsDelayWindowsForTheStatedTime(long seed) {
+        try (var job = counting(views -> views.leftOutAfter(ofSeconds(10)), seed)) {
+            job.send("views", 2, View.of("/a", 1, 1));
+            job.end("views", 2);
+            job.advance(ofSeconds(5));
+            job.send("views", 1, View.of("/a", 1, 2));
+            job.advance(ofSeconds(4));
+            assertContains(
+                    "partition 0 of the input 'views' has had no event yet",
+                    job.progress().explanation());
+            job.send("views", 3, View.of("/a", 1, 61));
+            job.loseWorker();
+            job.advance(ofSeconds(5));
+            assertEquals(List.of(), job.received("counts"));
+            assertContains(
+                    "partition 1 of the input 'views' has only reached 1970-01-01T00:00:02Z; it is left out if it stays silent for another 1 s",
+                    job.progress().explanation());
+
+            job.advance(ofSeconds(1));
+            assertEquals(List.of(count(0, 2)), job.received("counts"));
+            assertContains(
+                    "no longer wait for partition 0, partition 1 of the input 'views'",
+                    job.progress().explanation());
+
+            job.send("views", 1, View.of("/a", 1, 60));
+            job.advance(ofSeconds(58));
+            assertContains("the clock needs another 1 s", job.progress().explanation());
+            job.loseDriver();
+            job.advance(ofSeconds(1));
+            assertEquals(List.of(count(0, 2), count(1, 2)), job.received("counts"));
+        }
+    }
+
+    @Test
+    void theAuthorCanKeepTheClockOut() {
+        for (UnaryOperator<Input<View>> rule :
+                List.<UnaryOperator<Input<View>>>of(Input::withoutClock, Input::neverLeftOut)) {
+            try (var job = counting(rule, 1)) {
+                job.send("views", View.of("/a", 1, 1));
+                job.advance(Duration.ofDays(400));
+                assertEquals(List.of(), job.received("counts"));
+                assertContains("the program waits for", job.progress().explanation());
+            }
+        }
+    }
+
+    @Test
+    void arrivalTimeFollowsTheClock() {
+        try (var job = StreamSimulation.of(
+                (in, out) -> in.events("views", View.class)
+                        .timedByArrival()
+                        .keyBy(PAGE)
+                        .window(Windows.tumbling(ofSeconds(2)))
+                        .count("n")
+                        .to(out.sink("counts")),
+                1)) {
+            job.send("views", View.of("/a", 1, 1));
+            job.advance(Duration.ofMillis(1999));
+            assertEquals(0, job.received("counts").size());
+            job.advance(Duration.ofMillis(1));
+            assertEquals(1, job.received("counts").size());
+        }
+    }
+
+    @Test
+    void eventsWaitUntilATableWithoutTimesIsLoaded() {
+        StreamProgram program = (in, out) -> in.events("views", View.class)
+                .timedBy(AT, Duration.ZERO)
+                .keyBy(PAGE)
+                .joinTable(
+                        "owners",
+                        in.events("pages", View.class).keyBy(PAGE),
+                        Long.class,
+                        (_, row) -> row.orElseThrow().user())
+                .to(out.sink("out"));
+        try (var job = StreamSimulation.of(program, 1)) {
+            IntStream.rangeClosed(1, 5000).forEach(user -> job.send("pages", View.of("/a", user, 0)));
+            job.send("views", View.of("/a", 0, 1));
+            job.send("views", View.of("/a", 0, 2));
+            job.run();
+            assertEquals(List.of(5000L), job.received("out"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void lateEventsAreCountedAndSetAsideOnce(long seed) {
+        try (var job = StreamSimulation.of(
+                (in, out) -> minutes(in.events("views", View.class))
+                        .lateTo(out.sink("late"))
+                        .count("n")
+                        .to(out.sink("counts")),
+                seed)) {
+            job.send("views", View.of("/a", 1, 61));
+            job.run();
+            List<Late<View>> late = IntStream.range(0, 1000)
+                    .mapToObj(user -> new Late<>(View.of("/a", user, 59), Window.of(0, 60_000)))
+                    .toList();
+            for (Late<View> each : late) {
+                job.send("views", each.event());
+                job.send("views", View.of("/a", 1, 60));
+            }
+            job.loseWorker();
+            job.finish();
+            assertEquals(1000, job.progress().late());
+            assertSameBag(late, job.received("late"), "");
+            assertEquals(List.of(count(1, 1001)), job.received("counts"));
+        }
+    }
+
+    @Test
+    void lateEventsAreReportedByDefaultOrEndTheJob() {
+        try (var job = counting(views -> views, 1)) {
+            job.send("views", View.of("/a", 1, 61));
+            job.run();
+            job.send("views", View.of("/a", 1, 1));
+            job.run();
+            assertContains("Late events at 'n': 1, in no result", job.progress().explanation());
+            job.upgrade((in, out) -> minutes(in.events("views", View.class))
+                    .failOnLate()
+                    .count("n")
+                    .to(out.sink("counts")));
+            job.send("views", View.of("/a", 1, 1));
+            assertEquals(
+                    StreamException.Kind.INPUT,
+                    assertThrows(StreamException.class, job::run).kind());
+        }
+    }
+
+    @Test
+    void brokenInputEndsTheJobUntilTheProgramSetsItAside() {
+        Broken broken = Broken.of("a.jsonl, line 7", "it is not JSON", new byte[] {-1});
+        try (var job = counting(views -> views, 1)) {
+            job.send("views", broken);
+            assertContains(
+                    "HYP-STREAM-005 the input 'views' cannot read a.jsonl, line 7",
+                    assertThrows(StreamException.class, job::run));
+            job.upgrade((in, out) -> minutes(in.events("views", View.class).brokenTo(out.sink("broken")))
+                    .count("n")
+                    .to(out.sink("counts")));
+            job.run();
+            assertEquals(List.of(broken), job.received("broken"));
+            assertEquals(1, job.progress().broken());
+        }
+    }
+
+    @Test
+    void aLossEveryHourNeverEndsTheJob() {
+        try (var job = counting(views -> views, 1)) {
+            for (int hour = 0; hour < 10_000; hour++) {
+                job.send("views", View.of("/a", 1, 3600L * hour));
+                job.loseWorker();
+                job.advance(Duration.ofHours(1));
+            }
+            assertEquals(10_000, job.progress().recoveries());
+            assertSameBag(
+                    IntStream.range(0, 10_000)
+                            .mapToObj(hour -> count(60 * hour, 1))
+                            .toList(),
+                    job.received("counts"),
+                    "");
+        }
+    }
+
+    @Test
+    void calendarWindowsCoverAllTimeInEveryZone() {
+        for (String zone : ZoneId.getAvailableZoneIds()) {
+            for (ChronoUnit unit : List.of(ChronoUnit.DAYS, ChronoUnit.WEEKS, ChronoUnit.MONTHS)) {
+                var grid = new Windowing.Calendar(unit, ZoneId.of(zone));
+                for (var change : ZoneId.of(zone).getRules().getTransitions()) {
+                    long time = change.getInstant().toEpochMilli();
+                    long end = grid.endAfter(time);
+                    assertTrue(
+                            grid.paneStart(time) <= time && time < end && grid.start(end) == grid.paneStart(time),
+                            () -> zone + " " + change);
+                }
+            }
+        }
+    }
+
+    /// Prints the days of a year that do not have 24 hourly events.
+    static final class OddDays {
+        private OddDays() {}
+
+        public static void main(String[] arguments) {
+            try (var job = StreamSimulation.of(new ViewsByPage(Duration.ZERO), 1)) {
+                LongStream.range(0, 365 * 24)
+                        .forEach(hour -> job.send(
+                                "views",
+                                new View(
+                                        "/a",
+                                        1,
+                                        Instant.parse("2025-12-31T23:00:00Z").plus(Duration.ofHours(hour)))));
+                job.finish();
+                System.out.print(ZoneId.systemDefault() + " "
+                        + job.received("counts").stream()
+                                .filter(day -> ((Count<?, ?>) day).count() != 24)
+                                .toList());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"America/Los_Angeles", "Asia/Kathmandu"})
+    void berlinsDaysDoNotDependOnTheZoneOfTheJvm(String zone) throws Exception {
+        assertContains(
+                zone + " " + List.of(new Count<>("/a", "2026-03-29", 23), new Count<>("/a", "2026-10-25", 25)),
+                OtherJvm.run(OddDays.class, Map.of("TZ", zone), "-XX:TieredStopAtLevel=1"));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.hypha.stream;
+
+import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.stream.Bags.assertSameBag;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.core.NodeServices;
+import dev.hypha.stream.internal.simulation.MemorySource;
+import dev.hypha.testkit.cluster.ClusterSetup;
+import dev.hypha.testkit.cluster.ClusterTransport;
+import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.coordination.Eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Jobs on three nodes that are connected by sockets.
+@Timeout(180)
+class StreamClusterTest {
+    @TempDir
+    Path folder;
+
+    private final TestCluster cluster = TestCluster.start(3, ClusterTransport.TCP, 1, new ClusterSetup.None());
+    private SubmittedStream job;
+    private MemorySource source;
+    private int seconds;
+
+    @BeforeEach
+    void submit() throws InterruptedException {
+        cluster.awaitConnected();
+        assertEquals(List.of(), StreamCluster.jobs(cluster.client()));
+        job = StreamCluster.submit(cluster.client(), spec("n"), "key");
+        source = TestParts.SOURCES.get(folder.toString());
+        source.partition(3);
+    }
+
+    @AfterEach
+    void close() {
+        cluster.workers().forEach(cluster::kill);
+        cluster.close();
+    }
+
+    private StreamSpec spec(String state) {
+        return StreamSpec.parse(TestParts.job(folder).replace("state: n", "state: " + state));
+    }
+
+    /// Sends a view of each of 100 users, and waits until a number of workers have read them.
+    private StreamStatus feed(int workers) throws Exception {
+        IntStream.range(0, 100).forEach(user -> source.send(user % 4, View.of("", user, seconds)));
+        seconds++;
+        return Eventually.await(
+                job::status,
+                it -> it.progress().events() == 100L * seconds
+                        && it.progress().workers() == workers
+                        && it.workers().size() == workers);
+    }
+
+    private void finish() throws InterruptedException {
+        source.endAll();
+        assertEquals(StreamStatus.State.DONE, job.join().state());
+        assertSameBag(
+                LongStream.range(0, 100L * Math.ceilDiv(seconds, 2))
+                        .mapToObj(each -> new Count<>(
+                                each % 100,
+                                Window.of(each / 100 * 2000, each / 100 * 2000 + 2000),
+                                Math.min(2, seconds - each / 100 * 2)))
+                        .toList(),
+                TestParts.SINKS.get(folder.toString()).received(),
+                "");
+    }
+
+    @Test
+    void pausedWithTwoWorkersItResumesWithThreeAndOne() throws Exception {
+        assertContains("The next result of 'n' is due", feed(2).explanation());
+        assertEquals(
+                Map.of("views", 100L),
+                NodeServices.of(cluster.runtime(job.status().driver().orElseThrow()))
+                        .metrics()
+                        .read("hypha.stream.events"));
+        assertEquals(
+                1,
+                StreamCluster.submit(cluster.client(), spec("n"), "key")
+                        .status()
+                        .attempt());
+        assertContains(
+                "pause it before",
+                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("n"))));
+        for (int workers : List.of(3, 1)) {
+            job.pause();
+            job.awaitRest();
+            job.resume(spec -> spec.workers(workers));
+            feed(workers);
+        }
+        job.cancel();
+        assertEquals(job.awaitRest().progress().checkpoint(), job.savepoint("last"));
+        assertEquals(
+                List.of(StreamPreview.Verdict.FITS, StreamPreview.Verdict.REFUSED, StreamPreview.Verdict.NEW),
+                StreamCluster.dryRun(cluster.client(), spec("m")).states().stream()
+                        .map(StreamPreview.State::verdict)
+                        .toList());
+        assertContains(
+                "the state 'n' does not fit",
+                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("m"))));
+        assertEquals(
+                StreamException.Kind.PROGRAM,
+                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("a/b")))
+                        .kind());
+        assertEquals(
+                job.id(),
+                StreamCluster.submit(cluster.client(), spec("n").from("last")).id());
+        feed(2);
+        finish();
+        job.deleteSavepoint("last");
+        assertEquals(List.of(), job.savepoints());
+    }
+
+    @Test
+    void workersLeaveADrainingNodeAndReturnWithoutALoss() throws Exception {
+        job.pause();
+        job.resume(spec -> spec.workers(3));
+        StreamStatus status = feed(3);
+        String node = status.workers().stream()
+                .filter(each -> !status.driver().orElseThrow().equals(each))
+                .findAny()
+                .orElseThrow();
+        assertTrue(cluster.drain(node, Duration.ofSeconds(60)));
+        feed(2);
+        cluster.restart(node);
+        assertEquals(0, feed(3).progress().recoveries(), job.log(0).toString());
+        assertTrue(cluster.drain(status.driver().orElseThrow(), Duration.ofSeconds(60)));
+        feed(2);
+        finish();
+    }
+
+    @Test
+    void theCauseOfAFailureReachesTheClient() {
+        source.send(1, Broken.of("line 3", "it is no JSON", new byte[0]));
+        assertContains(
+                "HYP-STREAM-005 the input 'in' cannot read line 3", assertThrows(StreamException.class, job::join));
+    }
+}
