@@ -57,6 +57,15 @@ final class Decimals {
         return digits / POWERS[decimals]; // both operands are exact, so the result is rounded only once
     }
 
+    /// Returns the number in a text without regard to other rows, which therefore cannot settle what a point means.
+    static double alone(String text, Optional<Character> chosen, Separator separator) {
+        Decimals decimals = new Decimals(chosen, separator);
+        if (chosen.isEmpty() && decimals.isCommaLikely && text.contains(".") && Numbers.isGrouped(text)) {
+            throw ambiguous(text, "");
+        }
+        return decimals.of(text, 1);
+    }
+
     /// Returns the number in a text.
     ///
     /// @throws NumberFormatException with the reason as a text that follows "column 2"

@@ -9,12 +9,18 @@ import java.io.SequenceInputStream;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /// Unpacks files. Recognizes their format by the first bytes, whatever their names are.
 final class Packing {
     private static final int BUFFER = 1 << 16;
+    private static final Pattern GZIP = Pattern.compile("1f8b");
+    private static final Pattern BZIP2 = Pattern.compile("425a683[1-9](314159265359|177245385090)");
+    private static final Pattern XZ = Pattern.compile("fd377a585a00");
+    private static final Pattern ZSTD = Pattern.compile("28b52ffd|5.2a4d18");
 
     /// The first bytes of formats that are not text, with the remedy.
     private record Foreign(String begin, String what) {}
@@ -44,21 +50,34 @@ final class Packing {
         byte[] first = raw.readNBytes(16);
         String begin = HexFormat.of().formatHex(first);
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(first), raw);
-        if (begin.startsWith("1f8b")) {
+        if (GZIP.matcher(begin).lookingAt()) {
             return new Unpacked(file, () -> new GzipStream(all));
-        } else if (begin.matches("425a683[1-9](314159265359|177245385090).*")) {
+        } else if (BZIP2.matcher(begin).lookingAt()) {
             return optional(file, "bzip2", "org.apache.commons:commons-compress", () -> Bzip2.open(all));
-        } else if (begin.startsWith("fd377a585a00")) {
+        } else if (XZ.matcher(begin).lookingAt()) {
             return optional(file, "xz", "org.tukaani:xz", () -> Xz.open(all));
-        } else if (begin.matches("(28b52ffd|5.2a4d18).*")) {
+        } else if (ZSTD.matcher(begin).lookingAt()) {
             return optional(file, "zstd", "com.github.luben:zstd-jni", () -> Zstd.open(all));
         }
+        refuseForeign(file, begin);
+        return all;
+    }
+
+    /// Refuses a file that is packed, or no text.
+    static void requirePlain(Path file, byte[] first) {
+        String begin = HexFormat.of().formatHex(first, 0, Math.min(first.length, 16));
+        if (Stream.of(GZIP, BZIP2, XZ, ZSTD).anyMatch(way -> way.matcher(begin).lookingAt())) {
+            throw new TextException(file + " is compressed; unpack it");
+        }
+        refuseForeign(file, begin);
+    }
+
+    private static void refuseForeign(Path file, String begin) {
         for (Foreign each : FOREIGN) {
             if (begin.startsWith(each.begin())) {
                 throw new TextException(file + " is no text but " + each.what());
             }
         }
-        return all;
     }
 
     private static InputStream optional(Path file, String way, String artifact, Unpacked.Opener opener)

@@ -48,6 +48,27 @@ final class RowBuffer {
         fill();
     }
 
+    /// Creates a buffer for [#load].
+    RowBuffer(Separator separator) {
+        this.in = InputStream.nullInputStream();
+        this.numbers = false;
+        this.ended = true;
+        use(separator);
+    }
+
+    /// Makes some bytes the current row, and returns whether it has any content.
+    boolean load(byte[] row, int from, int length) {
+        if (length >= bytes.length) {
+            bytes = new byte[length + 1];
+        }
+        System.arraycopy(row, from, bytes, 0, length);
+        limit = length;
+        bytes[limit] = '\n';
+        int after = split(0);
+        stray |= after < limit;
+        return filled;
+    }
+
     /// Sets the separator for the following rows.
     void use(Separator separator) {
         use(separator, false);

@@ -38,17 +38,23 @@ final class TextEncoding {
     /// @param chosen the encoding, if the user has set it
     static InputStream utf8(Path file, InputStream in, Optional<Charset> chosen) throws IOException {
         byte[] sample = in.readNBytes(SAMPLE);
+        TextStart start = detect(file, sample, chosen);
+        return recoded(
+                new ByteArrayInputStream(sample, start.offset(), sample.length - start.offset()), in, start.encoding());
+    }
+
+    /// Determines the encoding from the first bytes.
+    static TextStart detect(Path file, byte[] sample, Optional<Charset> chosen) {
         for (Charset each : MARKED) {
             byte[] mark = MARK.getBytes(each);
             if (Arrays.mismatch(mark, sample) >= mark.length || Arrays.equals(mark, sample)) {
-                int rest = sample.length - mark.length;
-                return recoded(new ByteArrayInputStream(sample, mark.length, rest), in, each);
+                return new TextStart(each, mark.length);
             }
         }
         // These names do not determine the order of bytes.
         Optional<Charset> exact = chosen.filter(each -> !each.name().matches("UTF-(16|32)"));
         Charset charset = exact.or(() -> wide(file, sample)).or(() -> chosen).orElse(StandardCharsets.UTF_8);
-        return recoded(new ByteArrayInputStream(sample), in, charset);
+        return new TextStart(charset, 0);
     }
 
     private static InputStream recoded(InputStream begin, InputStream rest, Charset charset) {

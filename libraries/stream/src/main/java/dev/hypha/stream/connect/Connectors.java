@@ -1,0 +1,85 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.spi.Sink;
+import dev.hypha.stream.spi.Source;
+import dev.hypha.stream.spi.StreamExtension;
+import dev.hypha.text.Options;
+import dev.hypha.text.TextFormat;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The names and options of the built-in sources and sinks in job files.
+public final class Connectors implements StreamExtension {
+    private static final List<String> LINE_OPTIONS = List.of("encoding", "skip");
+    private static final String JSON = "json-lines";
+
+    /// Called by the service loader.
+    public Connectors() {}
+
+    @Override
+    public Map<String, Function<Options, Source<?>>> sources() {
+        return Map.of(
+                JSON, options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
+                "csv", options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
+                "text", options -> fileSource(options, TextLines::in, LINE_OPTIONS));
+    }
+
+    @Override
+    public Map<String, Function<Options, Sink<?>>> sinks() {
+        return Map.of("files", Connectors::fileSink);
+    }
+
+    private static Source<?> fileSource(Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
+        String path = path(options);
+        String pattern = options.text("pattern", "");
+        int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
+        if (path.indexOf('*') >= name && pattern.isEmpty()) {
+            pattern = path.substring(name);
+            path = path.substring(0, name);
+        } else if (path.contains("*")) {
+            options.problem("path", "may have a * only in its last part, and not beside 'pattern', was '" + path + "'");
+        }
+        TextFormat text = TextFormat.OPEN;
+        for (String key : textOptions) {
+            Optional<Object> value = options.value(key);
+            try {
+                text = value.isPresent() ? text.with(key, value.get().toString()) : text;
+            } catch (IllegalArgumentException e) {
+                options.problem(key, String.valueOf(e.getMessage()));
+            }
+        }
+        FileSource<?> all = in.apply(Path.of(path)).format(text);
+        FileSource<?> source = pattern.isEmpty() ? all : all.matching(pattern);
+        return options.flag("follow", true) ? source : source.once();
+    }
+
+    private static Sink<?> fileSink(Options options) {
+        FileSink<?> sink = FileSink.into(Path.of(path(options)));
+        return switch (format(options, List.of(JSON, "csv", "text"))) {
+            case "csv" -> sink.asCsv();
+            case "text" -> sink.asText();
+            default -> sink;
+        };
+    }
+
+    private static String path(Options options) {
+        String path = options.text("path");
+        if (path.startsWith("~/") || path.contains("://")) {
+            options.problem("path", "must be a path on the workers, such as /data/views, was '" + path + "'");
+        }
+        return path;
+    }
+
+    private static String format(Options options, List<String> known) {
+        String typed = options.text("format", JSON);
+        String word = Options.bare(typed).replace(" ", "");
+        String format = List.of("jsonlines", "json", "jsonl", "ndjson").contains(word) ? JSON : word;
+        if (!known.contains(format)) {
+            options.problem("format", "must be one of " + known + ", was '" + typed + "'");
+        }
+        return format;
+    }
+}

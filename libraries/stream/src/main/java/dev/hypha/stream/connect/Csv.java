@@ -1,0 +1,15 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.internal.files.CsvFormat;
+import java.nio.file.Path;
+
+/// Files with one record in each row. The header names its fields, in any order and letter case; other columns are
+/// ignored. Each file may have its own separator and encoding.
+public final class Csv {
+    private Csv() {}
+
+    /// Follows a file, or the files of a folder.
+    public static <T> FileSource<T> in(Path path) {
+        return new FileSource<>(path, CsvFormat::new);
+    }
+}

@@ -1,0 +1,76 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.files.FileFormat;
+import dev.hypha.stream.internal.files.FileSettings;
+import dev.hypha.stream.internal.files.FolderReader;
+import dev.hypha.stream.spi.Source;
+import dev.hypha.text.TextFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/// A source that reads the lines of a file, or of the files in a folder; made by [JsonLines], [Csv] or [TextLines].
+/// Immutable.
+///
+/// Each line is read once, also if its file grows, is renamed or is rotated within the folder. Each file has its own
+/// event time, and is read by one worker. All workers must see the same folder. A file must stay there until a
+/// checkpoint has followed its last line.
+public final class FileSource<T> implements Source<T> {
+    interface Formats<T> {
+        FileFormat<T> of(DataType<T> type, TextFormat text);
+    }
+
+    private final FileSettings settings;
+    private final Formats<T> formats;
+
+    FileSource(Path path, Formats<T> formats) {
+        this(new FileSettings(path, Optional.empty(), true, TextFormat.OPEN), formats);
+    }
+
+    private FileSource(FileSettings settings, Formats<T> formats) {
+        this.settings = settings;
+        this.formats = formats;
+    }
+
+    /// Reads only the files whose names match a glob, such as `*.jsonl`. By default all are read, except names that
+    /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
+    public FileSource<T> matching(String pattern) {
+        return new FileSource<>(new FileSettings(settings.path(), Optional.of(pattern), settings.follows(), settings.text()), formats);
+    }
+
+    /// Ends the input at the current end of the files. Their last lines need no line end.
+    public FileSource<T> once() {
+        return new FileSource<>(new FileSettings(settings.path(), settings.pattern(), false, settings.text()), formats);
+    }
+
+    /// Sets what is not to be detected, as in `TextFormat.OPEN.with("encoding", "windows-1252")`.
+    public FileSource<T> format(TextFormat text) {
+        return new FileSource<>(new FileSettings(settings.path(), settings.pattern(), settings.follows(), text), formats);
+    }
+
+    @Override
+    public String kind() {
+        return "files";
+    }
+
+    @Override
+    public boolean isReplayable() {
+        return true;
+    }
+
+    @Override
+    public void check(DataType<T> type) {
+        formats.of(type, settings.text());
+    }
+
+    @Override
+    public Source.Reader<T> open(Source.Context<T> context) throws IOException {
+        return open(context, () -> System.nanoTime() / 1_000_000);
+    }
+
+    Source.Reader<T> open(Source.Context<T> context, LongSupplier millis) throws IOException {
+        return new FolderReader<>(settings, formats.of(context.type(), settings.text()), context, millis);
+    }
+}

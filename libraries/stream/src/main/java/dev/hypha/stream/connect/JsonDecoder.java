@@ -1,0 +1,36 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.files.LineDecoder;
+import dev.hypha.stream.internal.files.values.StrictJson;
+import dev.hypha.stream.spi.EventJson;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Reads a line of JSON, and passes over blank lines.
+final class JsonDecoder<T> implements LineDecoder<T> {
+    private final EventJson<T> json;
+
+    JsonDecoder(DataType<T> type) {
+        json = new EventJson<>(type);
+    }
+
+    @Override
+    public Optional<T> decode(byte[] bytes, int from, int length) {
+        for (int at = from; at < from + length; at++) {
+            if (bytes[at] != ' ' && bytes[at] != '\t') {
+                return Optional.of(json.read(bytes, from, length));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isWhole(byte[] line) {
+        try {
+            return StrictJson.MAPPER.readTree(line).isContainerNode();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

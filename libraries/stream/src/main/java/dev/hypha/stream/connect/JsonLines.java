@@ -1,0 +1,21 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.files.FileFormat;
+import dev.hypha.stream.internal.files.LineEncoder;
+import dev.hypha.stream.spi.EventJson;
+import java.nio.file.Path;
+
+/// Files with one event in each line, as [dev.hypha.stream.spi.EventJson] reads it. Blank lines are ignored.
+public final class JsonLines {
+    private JsonLines() {}
+
+    /// Follows a file, or the files of a folder.
+    public static <T> FileSource<T> in(Path path) {
+        return new FileSource<>(path, (type, _) -> FileFormat.of(new JsonDecoder<>(type)));
+    }
+
+    static <T> LineEncoder<T> encoder(DataType<T> type) {
+        return new LineEncoder<>(".jsonl", "", new EventJson<>(type)::write);
+    }
+}

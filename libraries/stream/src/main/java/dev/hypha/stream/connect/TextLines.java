@@ -1,0 +1,15 @@
+package dev.hypha.stream.connect;
+
+import dev.hypha.stream.internal.files.FileFormat;
+import dev.hypha.stream.internal.files.LineDecoder;
+import java.nio.file.Path;
+
+/// Files in which each line is an event of the type `String`, without its line end.
+public final class TextLines {
+    private TextLines() {}
+
+    /// Follows a file, or the files of a folder.
+    public static FileSource<String> in(Path path) {
+        return new FileSource<>(path, (type, _) -> FileFormat.of(LineDecoder.text(type)));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hypha.stream.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.data.Json;
+import dev.hypha.stream.internal.data.RecordAccess;
+import dev.hypha.stream.internal.files.values.Scalar;
+import dev.hypha.stream.internal.files.values.StrictJson;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Writes results as CSV. A record within a record has columns such as `window.start`; a list or map is JSON in a cell.
+public final class CsvEncoder {
+    static final String EXTENSION = ".csv";
+    private static final Pattern FORMULA = Pattern.compile("[\t\r]|\\s*[=+@-]");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^\\s|\\s$");
+
+    private record Cell(String name, Function<Object, Optional<?>> value) {}
+
+    private CsvEncoder() {}
+
+    public static <T> LineEncoder<T> of(DataType<T> type) {
+        List<Cell> cells = cells(new Cell("", Optional::of), Json.MAPPER.constructType(type.type()), List.of());
+        String header = cells.stream().map(cell -> cell.name.isEmpty() ? "value" : cell.name).collect(Collectors.joining(",", "", "\n"));
+        return new LineEncoder<>(EXTENSION, header, result -> {
+            String row = cells.stream()
+                    .map(cell -> cell.value.apply(result).map(CsvEncoder::text).orElse(""))
+                    .collect(Collectors.joining(","));
+            // Readers pass over a row that has only separators.
+            return (row.length() < cells.size() ? "\"\"" + row : row).getBytes(UTF_8);
+        });
+    }
+
+    private static List<Cell> cells(Cell whole, JavaType type, List<JavaType> around) {
+        if (type.hasRawClass(Optional.class)) {
+            Cell content = new Cell(whole.name, result -> whole.value.apply(result).flatMap(value -> (Optional<?>) value));
+            return cells(content, type.containedTypeOrUnknown(0), around);
+        } else if (!type.isRecordType() || around.contains(type)) {
+            return List.of(whole);
+        }
+        RecordAccess access = new RecordAccess(type.getRawClass());
+        List<JavaType> path = Stream.concat(around.stream(), Stream.of(type)).toList();
+        return IntStream.range(0, access.fields().size()).boxed().flatMap(at -> {
+            RecordComponent field = access.fields().get(at);
+            Cell part = new Cell((whole.name.isEmpty() ? "" : whole.name + ".") + field.getName(),
+                    result -> whole.value.apply(result).map(record -> access.get(record, at)));
+            JavaType partType = Json.MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings());
+            return cells(part, partType, path).stream();
+        }).toList();
+    }
+
+    private static String text(Object value) {
+        if (value instanceof Number) {
+            return value.toString();
+        }
+        String text;
+        if (value instanceof String || Scalar.ALL.containsKey(value.getClass())) {
+            text = value.toString();
+        } else {
+            JsonNode json = StrictJson.MAPPER.valueToTree(value);
+            text = json.isValueNode() ? json.asText() : json.toString();
+        }
+        String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        return NEEDS_QUOTES.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
+    }
+}

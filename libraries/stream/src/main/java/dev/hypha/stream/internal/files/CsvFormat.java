@@ -1,0 +1,149 @@
+package dev.hypha.stream.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.data.RecordAccess;
+import dev.hypha.stream.internal.files.values.StrictJson;
+import dev.hypha.text.RowFields;
+import dev.hypha.text.Separator;
+import dev.hypha.text.TextFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Finds header and separator of a CSV file by the names of a record's fields. It does not look at the rows below,
+/// which a growing file may not have yet. Not thread safe.
+public final class CsvFormat<T> implements FileFormat<T> {
+    private static final int TITLES_MAX = 10;
+    private static final List<Separator> USUAL =
+            List.of(Separator.TAB, Separator.SEMICOLON, Separator.BAR, Separator.COMMA, Separator.BLANKS);
+
+    private final Class<?> type;
+    private final RecordAccess access;
+    private final List<CsvField> fields;
+    private final List<String> names;
+    private final boolean hasHeader;
+    private final Map<Separator, RowFields> splitters = new LinkedHashMap<>();
+
+    public CsvFormat(DataType<T> events, TextFormat text) {
+        type = events.raw();
+        if (!type.isRecord()) {
+            throw new IllegalArgumentException("rows of CSV are records, and the program reads "
+                    + type.getSimpleName() + "; declare a record, or use the type text");
+        }
+        access = new RecordAccess(type);
+        fields = access.fields().stream().map(CsvField::of).toList();
+        names = fields.stream().map(CsvField::name).toList();
+        hasHeader = text.header().orElse(true);
+        text.separator().map(List::of).orElse(USUAL).forEach(each -> splitters.put(each, new RowFields(each, text.decimal())));
+    }
+
+    @Override
+    public Optional<FileFormat.Body<T>> body(Iterator<byte[]> top, boolean isAll) {
+        int titles = 0;
+        Optional<FileFormat.Body<T>> partial = Optional.empty();
+        for (int line = 0; titles <= TITLES_MAX && top.hasNext(); line++) {
+            byte[] bytes = top.next();
+            if (new String(bytes, UTF_8).isBlank()) {
+                continue;
+            }
+            Rows best = splitters.entrySet().stream()
+                    .map(each -> new Rows(each.getKey(), each.getValue(), cells(each.getValue(), bytes)))
+                    .reduce((one, other) -> other.fit() > one.fit() ? other : one)
+                    .orElseThrow();
+            if (!hasHeader || (best.fit() > 0 && best.fault.isEmpty())) {
+                return Optional.of(new FileFormat.Body<>(hasHeader ? line + 1 : line, best));
+            } else if (partial.isEmpty() && best.fit() > 0) {
+                partial = Optional.of(new FileFormat.Body<>(line + 1, best));
+            }
+            titles++;
+        }
+        if (!isAll && titles <= TITLES_MAX) {
+            return Optional.empty();
+        }
+        return partial.or(() -> Optional.of(new FileFormat.Body<>(0, (_, _, length) -> {
+            if (length == 0) {
+                return Optional.empty();
+            }
+            throw new IllegalArgumentException("no row at the top of the file names the columns " + names
+                    + "; add one, or set the option 'header' to no, 'separator' or 'skip'");
+        })));
+    }
+
+    private static List<String> cells(RowFields splitter, byte[] line) {
+        try {
+            return splitter.split(line, 0, line.length);
+        } catch (IllegalArgumentException e) {
+            return List.of(); // the quotes do not fit this separator
+        }
+    }
+
+    /// The rows of a file with one separator and first row.
+    private final class Rows implements LineDecoder<T> {
+        private final Separator separator;
+        private final RowFields splitter;
+        private final int width;
+        private final List<String> header;
+        private final List<List<Integer>> columns;
+        private final Optional<String> fault;
+
+        Rows(Separator separator, RowFields splitter, List<String> first) {
+            this.separator = separator;
+            this.splitter = splitter;
+            width = first.size();
+            header = hasHeader ? first : names;
+            columns = fields.stream().map(field -> field.columnsIn(header)).toList();
+            fault = IntStream.range(0, fields.size())
+                    .filter(at -> columns.get(at).isEmpty() ? !fields.get(at).isOptional() : columns.get(at).size() > 1)
+                    .mapToObj(at -> "the header must have one column '" + names.get(at) + "', and has "
+                            + RowFields.shown(header.toString()))
+                    .findFirst();
+        }
+
+        /// The larger, the better the separator fits. Blanks also divide titles, so they must leave only names.
+        long fit() {
+            if (!hasHeader) {
+                return -Math.abs(width - fields.size());
+            }
+            long named = columns.stream().filter(found -> !found.isEmpty()).count();
+            return separator.equals(Separator.BLANKS) && splitters.size() > 1 && named < width ? 0 : named;
+        }
+
+        @Override
+        public Optional<Separator> separator() {
+            return Optional.of(separator);
+        }
+
+        @Override
+        public Optional<T> decode(byte[] bytes, int from, int length) {
+            List<String> cells = splitter.split(bytes, from, length);
+            if (cells.isEmpty() || (hasHeader && width > 1 && cells.equals(header))) {
+                return Optional.empty();
+            } else if (fault.isPresent()) {
+                throw new IllegalArgumentException(fault.get());
+            } else if (cells.size() > header.size() && !cells.stream().skip(header.size()).allMatch(String::isEmpty)) {
+                throw new IllegalArgumentException("it has " + cells.size() + " cells for " + header.size()
+                        + " columns; put quotes around cells that contain the separator (" + separator + ")");
+            }
+            Object[] values = new Object[fields.size()];
+            for (int at = 0; at < values.length; at++) {
+                List<Integer> column = columns.get(at);
+                boolean isThere = !column.isEmpty() && column.getFirst() < cells.size();
+                if (!isThere && !fields.get(at).isOptional()) {
+                    throw new IllegalArgumentException("the field '" + names.get(at) + "' is missing");
+                }
+                values[at] = fields.get(at).read(isThere ? cells.get(column.getFirst()) : "", splitter);
+            }
+            try {
+                return Optional.of(Erasure.<T>of(access.create(values)));
+            } catch (RuntimeException e) {
+                throw new IllegalArgumentException("it " + StrictJson.refusedBy(type, e), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.hypha.stream.internal.files;
+
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.spi.Emitter;
+import dev.hypha.stream.spi.Source;
+import dev.hypha.stream.spi.Source.Supply;
+import java.io.IOException;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/// One worker's share of the files of a source. It decides when the folder is listed, and which files are partitions:
+/// the engine visits and stores each of those, so their number is bounded.
+public final class FolderReader<T> implements Source.Reader<T> {
+    private static final int LISTED_MAX = 512;
+
+    /// So many files stay partitions when they are silent, so that explanations can name them.
+    private static final int SILENT_MAX = 32;
+
+    /// A folder up to this size is listed in each round.
+    private static final int SMALL_FOLDER = 100;
+
+    /// A larger one is listed after a pause of a millisecond for so many files.
+    private static final int FILES_PER_MILLI = 10;
+
+    /// A partition without events, which only holds event time back.
+    private record Placeholder<T>(String id, String name, Supply supply) implements Source.Partition<T> {
+        @Override
+        public Supply read(Emitter<T> out) {
+            return supply;
+        }
+    }
+
+    private final FileSettings settings;
+    private final PathMatcher names;
+    private final Source.Context<T> context;
+    private final LongSupplier millis;
+    private final Inventory<T> inventory;
+
+    /// The partitions, with the time of their last backlog; the longest silent one is first.
+    private final Map<Cursor<T>, Long> listed = new LinkedHashMap<>();
+
+    private final SequencedSet<Cursor<T>> waiting = new LinkedHashSet<>();
+    private List<String> empty = List.of();
+    private List<String> emptyBefore = List.of();
+    private Listing listing;
+    private long scannedAt;
+
+    /// Lists the files for the first time.
+    ///
+    /// @param millis a clock that never goes back
+    public FolderReader(FileSettings settings, FileFormat<T> format, Source.Context<T> context, LongSupplier millis)
+            throws IOException {
+        this.settings = settings;
+        this.names = settings.names();
+        this.context = context;
+        this.millis = millis;
+        inventory = new Inventory<>(settings, format, context, millis.getAsLong());
+        listing = Listing.of(settings.path(), names);
+        if (!settings.follows() && !listing.exists()) {
+            throw new StreamException(StreamException.Kind.INPUT, "there is no file or folder "
+                    + settings.path().toAbsolutePath() + "; correct the path, which every worker must see");
+        }
+        takeListing();
+    }
+
+    @Override
+    public List<Source.Partition<T>> partitions() throws IOException {
+        // Sizes are taken before the listing: a copy that it does not show will have at least these bytes.
+        Map<Cursor<T>, Long> sizes = new HashMap<>();
+        for (Cursor<T> cursor : listed.keySet()) {
+            Optional<Sighting> seen = settings.follows() ? cursor.seen().again() : Optional.of(cursor.seen());
+            seen.ifPresent(file -> sizes.put(cursor, file.size()));
+        }
+        boolean isDue = isScanDue();
+        if (isDue) {
+            listing = Listing.of(settings.path(), names);
+            takeListing();
+        }
+        boolean knowsCopies = isDue || !settings.follows() || listing.isCurrent();
+        sizes.forEach((cursor, size) -> {
+            cursor.expect(size);
+            if (knowsCopies && !inventory.isCopied(cursor)) {
+                cursor.allow(size);
+            }
+        });
+        rotate(millis.getAsLong());
+        List<Source.Partition<T>> all = new ArrayList<>(listed.keySet());
+        // A file that has got its first line stays for one more scan, by which its owner has seen that line too.
+        Stream.concat(empty.stream(), emptyBefore.stream()).distinct()
+                .forEach(name -> all.add(new Placeholder<>(name, name + " (it has no whole line of data)", Supply.CAUGHT_UP)));
+        delay().ifPresent(why -> all.add(
+                new Placeholder<>("waiting " + context.worker(), settings.path() + " (" + why + ")", Supply.UNAVAILABLE)));
+        return all;
+    }
+
+    private boolean isScanDue() {
+        if (!settings.follows()) {
+            return inventory.undecided().isPresent() || listed.keySet().stream().anyMatch(Cursor::isInDoubt);
+        }
+        int files = listing.files().size();
+        return files <= SMALL_FOLDER || millis.getAsLong() - scannedAt >= files / FILES_PER_MILLI;
+    }
+
+    private void takeListing() throws IOException {
+        inventory.update(listing, millis.getAsLong()).stream()
+                .filter(cursor -> cursor.mark().isListed())
+                .forEach(waiting::add);
+        listed.keySet().removeIf(cursor -> !inventory.has(cursor));
+        waiting.removeIf(cursor -> !inventory.has(cursor));
+        inventory.cursors().stream()
+                .filter(cursor -> cursor.hasBacklog() && !listed.containsKey(cursor))
+                .forEach(waiting::add);
+        emptyBefore = empty;
+        empty = inventory.empty()
+                .filter(file -> settings.follows() && context.owns(file.path().getFileName().toString().hashCode()))
+                .map(Sighting::name)
+                .sorted()
+                .limit(SILENT_MAX)
+                .toList();
+        scannedAt = millis.getAsLong();
+    }
+
+    /// Replaces files that have been read by those that wait.
+    private void rotate(long now) {
+        for (Map.Entry<Cursor<T>, Long> each : new LinkedHashMap<>(listed).entrySet()) {
+            Cursor<T> cursor = each.getKey();
+            boolean isSilent = now - each.getValue() >= context.silence().toMillis();
+            if (cursor.hasBacklog()) {
+                listed.remove(cursor);
+                listed.put(cursor, now);
+            } else if (!settings.follows() || listed.size() + waiting.size() > (isSilent ? SILENT_MAX : LISTED_MAX)) {
+                listed.remove(cursor);
+            }
+        }
+        while (listed.size() < LISTED_MAX && !waiting.isEmpty()) {
+            Cursor<T> cursor = waiting.removeFirst();
+            listed.put(cursor, now);
+            boolean getsSizeNextRound = settings.follows() && listing.files().size() <= SMALL_FOLDER;
+            if (!getsSizeNextRound && !inventory.isCopied(cursor)) {
+                cursor.allow(cursor.seen().size());
+            }
+        }
+    }
+
+    private Optional<String> delay() {
+        if (settings.follows() && !listing.exists()) {
+            return Optional.of("there is no such file or folder");
+        }
+        return waiting.isEmpty() ? inventory.undecided() : Optional.of(waiting.size() + " files wait for their turn");
+    }
+
+    @Override
+    public boolean isComplete() {
+        return !settings.follows() && delay().isEmpty();
+    }
+
+    @Override
+    public byte[] position() {
+        return inventory.position(listed::containsKey);
+    }
+}

@@ -1,0 +1,162 @@
+package dev.hypha.stream.internal.files;
+
+import dev.hypha.stream.spi.Source;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Decides from each listing which files are this worker's, and where each of them continues.
+final class Inventory<T> {
+    /// A file without a cursor. It is not opened again until it changes, or a mark of its group comes loose.
+    ///
+    /// @param group empty if it has no head yet
+    private record Other(Sighting seen, Optional<Integer> group) {}
+
+    private final FileSettings settings;
+    private final FileFormat<T> format;
+    private final Source.Context<T> context;
+    private final Map<Object, Cursor<T>> cursors = new LinkedHashMap<>();
+    private final Map<Object, Other> others = new HashMap<>();
+    private final LooseMarks loose = new LooseMarks();
+    private final Copies copies = new Copies();
+    private Optional<String> undecided = Optional.empty();
+
+    Inventory(FileSettings settings, FileFormat<T> format, Source.Context<T> context, long now) {
+        this.settings = settings;
+        this.format = format;
+        this.context = context;
+        context.positions().stream()
+                .flatMap(position -> Mark.read(position).stream())
+                .filter(mark -> Mark.isOwned(mark.group(), context))
+                .forEach(mark -> loose.add(mark, now));
+    }
+
+    /// Takes a listing, and returns the cursors that are new.
+    List<Cursor<T>> update(Listing listing, long now) throws IOException {
+        undecided = Optional.empty();
+        copies.beginScan();
+        others.values().removeIf(other -> !other.seen.equals(listing.files().get(other.seen.key())));
+        for (Cursor<T> cursor : List.copyOf(cursors.values())) {
+            Sighting seen = listing.files().get(cursor.seen().key());
+            if (seen == null || !confirm(cursor, seen)) {
+                cursors.remove(cursor.seen().key());
+                copies.forget(cursor);
+                loose.add(cursor.mark().listed(cursor.hasBacklog()), now);
+            }
+        }
+        List<Cursor<T>> found = new ArrayList<>();
+        examine(listing, true, now, found);
+        if (loose.isSearching()) {
+            examine(listing, false, now, found);
+        }
+        // A volume that is not mounted must not make the source forget what it has read.
+        loose.expire(listing.exists() ? now - Copies.SETTLE_MILLIS : Long.MIN_VALUE);
+        if (loose.missesPartition()) {
+            undecided = Optional.of("a file has gone, and is looked for under other names");
+        }
+        return found;
+    }
+
+    private boolean confirm(Cursor<T> cursor, Sighting seen) throws IOException {
+        if (seen.equals(cursor.seen()) && !cursor.isInDoubt()) {
+            return true;
+        }
+        try (OpenFile file = seen.open()) {
+            if (!cursor.continuesIn(file)) {
+                return false;
+            }
+            cursor.confirm(seen);
+            copies.touch(cursor);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private void examine(Listing listing, boolean wanted, long now, List<Cursor<T>> found) throws IOException {
+        List<Sighting> unknown = listing.files().values().stream()
+                .filter(seen -> seen.isWanted() == wanted && isUnknown(seen))
+                .sorted(Comparator.comparing(Sighting::path))
+                .toList();
+        for (Sighting seen : unknown) {
+            try (OpenFile file = seen.open()) {
+                adopt(seen, file, now).ifPresent(cursor -> {
+                    others.remove(seen.key());
+                    cursors.put(seen.key(), cursor);
+                    copies.touch(cursor);
+                    found.add(cursor);
+                });
+            } catch (NoSuchFileException e) {
+                undecided = Optional.of(seen.name() + " has just moved");
+            } catch (AccessDeniedException e) {
+                if (wanted) {
+                    throw new IOException("this process may not read " + seen.name(), e);
+                }
+            }
+        }
+    }
+
+    private boolean isUnknown(Sighting seen) {
+        Other other = others.get(seen.key());
+        return other == null ? !cursors.containsKey(seen.key()) : other.group.filter(loose::has).isPresent();
+    }
+
+    private Optional<Cursor<T>> adopt(Sighting seen, OpenFile file, long now) throws IOException {
+        Optional<Head<T>> top = Head.of(file, settings, format);
+        Optional<Integer> group = top.map(head -> Mark.groupOf(head.hash()));
+        if (group.isPresent() && Mark.isOwned(group.get(), context)) {
+            Head<T> head = top.orElseThrow();
+            Optional<Mark> mark = loose.claim(head.hash(), file);
+            if (mark.isEmpty() && seen.isWanted()) {
+                if (settings.follows() && copies.mustWait(seen, head.hash(), file, now)) {
+                    undecided = Optional.of(seen.name() + " may be the copy of a file that is being rotated");
+                    return Optional.empty();
+                }
+                int check = Mark.checkOf(head.hash(), file, head.start());
+                mark = Optional.of(new Mark(group.get(), head.start(), check, false, false));
+            }
+            if (mark.isPresent()) {
+                return Optional.of(new Cursor<>(seen, head, mark.get(), settings.follows()));
+            }
+        }
+        others.put(seen.key(), new Other(seen, group));
+        return Optional.empty();
+    }
+
+    Collection<Cursor<T>> cursors() {
+        return cursors.values();
+    }
+
+    boolean has(Cursor<T> cursor) {
+        return cursor.equals(cursors.get(cursor.seen().key()));
+    }
+
+    boolean isCopied(Cursor<T> cursor) {
+        return copies.isCopied(cursor);
+    }
+
+    /// The wanted files that have no line of data yet.
+    Stream<Sighting> empty() {
+        return others.values().stream().filter(other -> other.group.isEmpty()).map(Other::seen).filter(Sighting::isWanted);
+    }
+
+    /// Why there may be events that no cursor reads yet.
+    Optional<String> undecided() {
+        return undecided;
+    }
+
+    byte[] position(Predicate<Cursor<T>> isListed) {
+        return Mark.write(Stream.concat(
+                loose.marks(), cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
+    }
+}

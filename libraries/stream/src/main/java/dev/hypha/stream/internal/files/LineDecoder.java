@@ -1,0 +1,36 @@
+package dev.hypha.stream.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.text.Separator;
+import java.util.Optional;
+
+/// Makes an event of a line of valid UTF-8.
+@FunctionalInterface
+public interface LineDecoder<T> {
+    /// Returns the event, or nothing for a line without content.
+    ///
+    /// @throws IllegalArgumentException if the line is broken, with the reason
+    Optional<T> decode(byte[] bytes, int from, int length);
+
+    /// Whether a line is known to be whole although it has no line end.
+    default boolean isWhole(byte[] line) {
+        return false;
+    }
+
+    /// The separator of fields, if they may have line ends in quotes.
+    default Optional<Separator> separator() {
+        return Optional.empty();
+    }
+
+    /// Each line is an event, even an empty one.
+    static <T> LineDecoder<T> text(DataType<T> type) {
+        if (type.raw() != String.class) {
+            throw new IllegalArgumentException("lines of text are events of the type String, and the program reads "
+                    + type.raw().getSimpleName() + "; use json-lines, or read strings and map them");
+        }
+        return (bytes, from, length) -> Optional.of(Erasure.<T>of(new String(bytes, from, length, UTF_8)));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.hypha.stream.internal.files;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The marks that have no file at present: all of them after a restore, and later those of files that were truncated,
+/// replaced or deleted. Each can be claimed by one file that has the marked bytes.
+final class LooseMarks {
+    /// A listing can miss a file that is being renamed, so a mark outlasts several.
+    private static final int SCANS = 3;
+
+    private record Loose(Mark mark, long scan, long since) {}
+
+    /// By group, offset and checksum, because any number of files may begin alike.
+    private final Map<Integer, NavigableMap<Long, Map<Integer, Deque<Loose>>>> marks = new HashMap<>();
+
+    private long scan;
+
+    void add(Mark mark, long now) {
+        put(new Loose(mark, scan, now));
+    }
+
+    private void put(Loose loose) {
+        marks.computeIfAbsent(loose.mark.group(), _ -> new TreeMap<>())
+                .computeIfAbsent(loose.mark.offset(), _ -> new HashMap<>())
+                .computeIfAbsent(loose.mark.check(), _ -> new ArrayDeque<>(1))
+                .add(loose);
+    }
+
+    boolean has(int group) {
+        return marks.containsKey(group);
+    }
+
+    /// Whether a mark is so new that its file may still turn up.
+    boolean isSearching() {
+        return all().anyMatch(loose -> scan - loose.scan < SCANS);
+    }
+
+    /// Whether that is true of a file that was holding event time back.
+    boolean missesPartition() {
+        return all().anyMatch(loose -> scan - loose.scan < SCANS && loose.mark.isListed());
+    }
+
+    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there, and it
+    /// does not matter which of them gets it.
+    Optional<Mark> claim(long hash, OpenFile file) throws IOException {
+        var offsets = marks.getOrDefault(Mark.groupOf(hash), Collections.emptyNavigableMap());
+        for (var each : offsets.headMap(file.size(), true).descendingMap().entrySet()) {
+            Deque<Loose> fitting = each.getValue().get(Mark.checkOf(hash, file, each.getKey()));
+            if (fitting != null && !fitting.isEmpty()) {
+                return Optional.of(fitting.remove().mark);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Ends a scan, and forgets the marks that have been loose since before a time.
+    void expire(long before) {
+        scan++;
+        List<Loose> kept = all().filter(loose -> scan - loose.scan < SCANS || loose.since > before).toList();
+        marks.clear();
+        kept.forEach(this::put);
+    }
+
+    Stream<Mark> marks() {
+        return all().map(Loose::mark);
+    }
+
+    private Stream<Loose> all() {
+        return marks.values().stream()
+                .flatMap(offsets -> offsets.values().stream())
+                .flatMap(checks -> checks.values().stream())
+                .flatMap(Deque::stream);
+    }
+}

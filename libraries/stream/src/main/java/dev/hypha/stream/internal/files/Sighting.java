@@ -1,0 +1,69 @@
+package dev.hypha.stream.internal.files;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
+
+/// A file as a listing shows it.
+///
+/// @param key the inode, or the path where there is none. It only links one listing to the next
+/// @param stamp changes with the file's times
+/// @param isWanted whether its name is one that the source reads
+record Sighting(Path path, Object key, long size, long stamp, boolean isWanted) {
+    /// Clocks of file systems are coarse: a file that has changed this recently may change again with the same time.
+    private static final long TICK_MILLIS = 50;
+
+    /// Looks at a path, and returns nothing unless it is a regular file.
+    static Optional<Sighting> of(Path path, boolean isWanted) throws IOException {
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            Object key = Objects.requireNonNullElse(file.fileKey(), path);
+            return file.isRegularFile()
+                    ? Optional.of(new Sighting(path, key, file.size(), stamp(file), isWanted))
+                    : Optional.empty();
+        } catch (FileSystemException e) {
+            if (isWanted && !(e instanceof NoSuchFileException)) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    static long stamp(BasicFileAttributes file) {
+        return Math.abs(System.currentTimeMillis() - file.lastModifiedTime().toMillis()) < TICK_MILLIS
+                ? System.nanoTime()
+                : ((long) file.creationTime().hashCode() << 32) + file.lastModifiedTime().hashCode();
+    }
+
+    /// The same file now, if it still has this name.
+    Optional<Sighting> again() throws IOException {
+        return of(path, isWanted).filter(now -> now.key.equals(key));
+    }
+
+    /// Opens the file.
+    ///
+    /// @throws NoSuchFileException also if its name belongs to another file now
+    OpenFile open() throws IOException {
+        OpenFile file = new OpenFile(FileChannel.open(path));
+        try {
+            if (again().isEmpty()) {
+                throw new NoSuchFileException(path.toString());
+            }
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /// The path for messages.
+    String name() {
+        return path.toString().replaceAll("\\p{Cc}", "?");
+    }
+}

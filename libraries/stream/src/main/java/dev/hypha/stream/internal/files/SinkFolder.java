@@ -1,0 +1,42 @@
+package dev.hypha.stream.internal.files;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The folder of a file sink. What only the sink needs is below `.hypha`, in files without the extension of results.
+public record SinkFolder(Path path) {
+    /// Returns a folder below `.hypha`, and creates it if necessary.
+    Path own(String name) throws IOException {
+        Path own = path.resolve(".hypha").resolve(name);
+        if (!Files.isDirectory(own)) {
+            try {
+                Files.createDirectories(own);
+            } catch (FileSystemException e) {
+                throw new IOException(path + " must be a folder in which this process may write (" + e + ")", e);
+            }
+            sync(path.resolve(".hypha"));
+            sync(path);
+        }
+        return own;
+    }
+
+    static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).toList();
+        }
+    }
+
+    /// Makes the names in a folder survive a power failure, where the system can open folders.
+    static void sync(Path folder) throws IOException {
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel channel = FileChannel.open(folder)) {
+                channel.force(true);
+            }
+        }
+    }
+}

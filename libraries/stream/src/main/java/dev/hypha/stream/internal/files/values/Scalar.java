@@ -1,0 +1,117 @@
+package dev.hypha.stream.internal.files.values;
+
+import dev.hypha.text.RowFields;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// How a value without parts is read from text, in JSON and CSV alike. A value that does not fit is refused.
+///
+/// @param expected what the text must be, for messages
+public record Scalar(String expected, Function<String, Object> parser) {
+    private static final int DIGITS_MAX = 1000;
+    private static final String TIME = "a time such as 2026-03-01T12:00:00Z, or milliseconds since 1970";
+
+    public static final Map<Class<?>, Scalar> ALL = Map.ofEntries(
+            entry(Long.class, "a whole number of 64 bits, with all its digits", RowFields::wholeNumber),
+            entry(Integer.class, "a whole number of 32 bits", text -> whole(text).intValueExact()),
+            entry(Short.class, "a whole number of 16 bits", text -> whole(text).shortValueExact()),
+            entry(Byte.class, "a whole number from -128 to 127", text -> whole(text).byteValueExact()),
+            entry(BigInteger.class, "a whole number", text -> decimal(text).toBigIntegerExact()),
+            entry(BigDecimal.class, "a number", Scalar::decimal),
+            entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(text))),
+            entry(Float.class, "a number that fits a float", text -> inRange(text, Float.valueOf(text))),
+            entry(Boolean.class, "true or false", Scalar::flag),
+            entry(Instant.class, TIME, Times::instant),
+            entry(ZonedDateTime.class, TIME, Times::zoned),
+            entry(OffsetDateTime.class, TIME, text -> Times.zoned(text).toOffsetDateTime()),
+            entry(LocalDateTime.class, "a time such as 2026-03-01T12:00", text -> LocalDateTime.parse(Times.withT(text))),
+            entry(LocalDate.class, "a date such as 2026-03-01", LocalDate::parse),
+            entry(LocalTime.class, "a time of day such as 12:00:00", LocalTime::parse),
+            entry(YearMonth.class, "a month such as 2026-03", YearMonth::parse),
+            entry(Duration.class, "a duration such as PT5S", Duration::parse),
+            entry(UUID.class, "a UUID", Scalar::uuid),
+            entry(URI.class, "a URI", URI::create));
+
+    private static Map.Entry<Class<?>, Scalar> entry(Class<?> type, String expected, Function<String, Object> parser) {
+        return Map.entry(type, new Scalar(expected, parser));
+    }
+
+    public static Optional<Scalar> of(Class<?> type) {
+        if (type.isEnum()) {
+            List<Enum<?>> all = Stream.of(type.getEnumConstants()).<Enum<?>>map(each -> (Enum<?>) each).toList();
+            return Optional.of(new Scalar("one of " + all.stream().map(Enum::name).toList(), text -> all.stream()
+                    .filter(each -> each.name().equalsIgnoreCase(text))
+                    .max(Comparator.comparing(each -> each.name().equals(text)))
+                    .orElseThrow(IllegalArgumentException::new)));
+        }
+        return Optional.ofNullable(ALL.get(MethodType.methodType(type).wrap().returnType()));
+    }
+
+    /// Reads a value.
+    ///
+    /// @throws IllegalArgumentException with a message that continues after the name of a field
+    public Object parse(String text) {
+        try {
+            return parser.apply(text.strip());
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            throw new IllegalArgumentException("must be " + expected + ", was '" + RowFields.shown(text) + "'", e);
+        }
+    }
+
+    private static BigInteger whole(String text) {
+        return BigInteger.valueOf(RowFields.wholeNumber(text));
+    }
+
+    /// The limits keep out numbers such as `1e999999999`, with which one addition takes minutes.
+    private static BigDecimal decimal(String text) {
+        require(text.length() <= DIGITS_MAX);
+        BigDecimal number = new BigDecimal(text);
+        require(number.scale() >= -DIGITS_MAX && number.scale() <= DIGITS_MAX);
+        return number;
+    }
+
+    /// Refuses an overflow, and Java's own suffixes as in `7d`.
+    private static Number inRange(String text, Number number) {
+        require(Double.isFinite(number.doubleValue()) != Character.isLetter(text.charAt(text.length() - 1)));
+        return number;
+    }
+
+    private static UUID uuid(String text) {
+        UUID id = UUID.fromString(text);
+        require(id.toString().equalsIgnoreCase(text));
+        return id;
+    }
+
+    private static boolean flag(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "1" -> true;
+            case "false", "no", "0" -> false;
+            default -> throw new IllegalArgumentException();
+        };
+    }
+
+    private static void require(boolean holds) {
+        if (!holds) {
+            throw new IllegalArgumentException();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.hypha.stream.internal.files.values;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.text.RowFields;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
+public final class StrictJson {
+    public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build())
+            .addModules(new Jdk8Module(), new JavaTimeModule(), scalars()).defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+            .enable(
+                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                    DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS, SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.FAIL_ON_EMPTY_BEANS).build();
+
+    private StrictJson() {}
+
+    private static SimpleModule scalars() {
+        SimpleModule module = new SimpleModule("event-scalars");
+        Scalar.ALL.forEach((type, scalar) -> {
+            for (Class<?> each : List.of(type, MethodType.methodType(type).unwrap().returnType())) {
+                module.<Object>addDeserializer(Erasure.of(each), new ScalarReader(type, scalar));
+            }
+        });
+        return module;
+    }
+
+    /// Says why some bytes are no event.
+    public static String reason(IOException failure, byte[] bytes, int from, int length) {
+        JsonNode value;
+        try {
+            value = MAPPER.readTree(bytes, from, length);
+        } catch (StreamConstraintsException e) {
+            return "it is nested too deeply, or has a value that is too long";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage()).startsWith("Invalid UTF-8")
+                    ? "it is not valid UTF-8"
+                    : "it is not valid JSON: '" + RowFields.shown(new String(bytes, from, length, UTF_8)) + "'";
+        }
+        if (!(failure instanceof JsonMappingException mapping)) {
+            return RowFields.shown(String.valueOf(failure.getMessage()));
+        }
+        StringBuilder path = new StringBuilder();
+        for (JsonMappingException.Reference step : mapping.getPath()) {
+            String name = step.getFieldName();
+            path.append(name == null ? "[" + step.getIndex() + "]" : (path.isEmpty() ? "" : ".") + name);
+            value = name == null ? value.path(step.getIndex()) : value.path(name);
+        }
+        if (path.isEmpty()) {
+            return "it " + (value.isMissingNode() ? "is empty" : fault(mapping, value));
+        }
+        return "the field '" + RowFields.shown(path.toString()) + "' " + fault(mapping, value);
+    }
+
+    private static String fault(JsonMappingException failure, JsonNode value) {
+        if (value.isMissingNode() || value.isNull()) {
+            return value.isNull() ? "is null" : "is missing";
+        } else if (failure instanceof ValueInstantiationException refused && refused.getCause() != null) {
+            return refusedBy(refused.getType().getRawClass(), refused.getCause());
+        } else if (failure instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
+            return "must be " + expected(mismatch.getTargetType()) + ", was '"
+                    + RowFields.shown(value.isTextual() ? value.asText() : value.toString()) + "'";
+        }
+        return failure.getCause() instanceof IllegalArgumentException
+                ? failure.getOriginalMessage()
+                : "cannot be read: " + RowFields.shown(failure.getOriginalMessage());
+    }
+
+    public static String refusedBy(Class<?> record, Throwable cause) {
+        return "is refused by " + record.getSimpleName() + ": "
+                + RowFields.shown(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    }
+
+    private static String expected(Class<?> type) {
+        if (type == String.class) {
+            return "a text";
+        } else if (type == char.class || type == Character.class) {
+            return "one character";
+        } else if (type == byte[].class) {
+            return "Base64";
+        }
+        boolean isList = type.isArray() || Collection.class.isAssignableFrom(type);
+        return Scalar.of(type).map(Scalar::expected).orElse(isList ? "an array" : "an object");
+    }
+
+    private static final class ScalarReader extends JsonDeserializer<Object> {
+        private final Class<?> type;
+        private final Scalar scalar;
+
+        ScalarReader(Class<?> type, Scalar scalar) {
+            this.type = type;
+            this.scalar = scalar;
+        }
+
+        @Override
+        public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            if (in.hasToken(JsonToken.VALUE_NUMBER_INT) && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+                if (type == Long.class) {
+                    return in.getLongValue();
+                } else if (type == Instant.class) {
+                    return Instant.ofEpochMilli(in.getLongValue());
+                }
+            }
+            if (!in.currentToken().isScalarValue()) {
+                return context.handleUnexpectedToken(type, in);
+            }
+            try {
+                return scalar.parse(in.getText());
+            } catch (IllegalArgumentException e) {
+                throw JsonMappingException.from(in, e.getMessage(), e);
+            }
+        }
+    }
+}
