@@ -16,7 +16,7 @@ Usage: ./hypha COMMAND [ARGUMENTS]
   ca            make a certificate authority for a cluster; issue, sign and revoke certificates, let nodes join
   cert          check a node's own certificate, fetch it with a token, renew it
   policy        say who may do what: print a first policy, check one, test calls against it
-  job           run graph jobs on a cluster: submit, list, status, logs, pause, resume, cancel, workers, master
+  job           run graph and stream jobs: submit, list, status, explain, logs, pause, resume, cancel, savepoint
   plan          roll changes out to tenants in stages: submit, list, status, events, pause, resume, cancel, retry, rollback
   coordination  show the consensus groups of a cluster, compare their replicas, retire a member
   lock          list the locks of a cluster, and who waits for them
@@ -24,7 +24,7 @@ Usage: ./hypha COMMAND [ARGUMENTS]
   topic         print the events of a topic
   bench         run the benchmarks (JMH)
   soak          disturb a cluster under load in rounds, and check after each that no call is unaccounted for
-  trial         run the fault scenarios of coordination and rollouts at full length, on real processes
+  trial         run the fault scenarios of coordination, rollouts and streams at full length, on real processes
   simulate      test the membership of a thousand simulated nodes with joins, losses, crashes and a partition
   lab           like soak, with real network faults in network namespaces (Linux, root)
   install       put Hypha into the local Maven repository, for projects of your own
@@ -197,11 +197,13 @@ usage_job() {
 Usage: ./hypha job submit FILE --peer ENDPOINT [OPTIONS]
        ./hypha job submit FILE --dry-run [-o json]
        ./hypha job ls | workers --peer ENDPOINT
-       ./hypha job status | logs | pause | resume | cancel JOB --peer ENDPOINT
+       ./hypha job status | explain | logs | pause | resume | cancel JOB --peer ENDPOINT
+       ./hypha job savepoint JOB [NAME] [--delete] --peer ENDPOINT
        ./hypha job master --store NAME --option KEY=VALUE --peer ENDPOINT
 
-Runs a graph job on the nodes of a cluster, and shows its progress until it ends. FILE is YAML or JSON; docs/graph.md says
-what is in it, and samples/jobs has examples. --dry-run checks it and prints what the job would do, without a cluster. A job
+Runs a graph or stream job on the nodes of a cluster, and shows its progress until it ends. FILE is YAML or JSON;
+docs/graph.md and docs/streams.md say what is in it, and samples/jobs has examples. --dry-run checks it and prints what
+the job would do, and which stored state of a stream fits. explain says why a job is slow or a window is open. A job
 continues without the command that submitted it: ls, status and logs show it. JOB is its id, or its name if it is unique.
 
 ./hypha job submit --help shows the options.
@@ -334,7 +336,7 @@ END
 usage_bench() {
     cat <<'END'
 Usage: ./hypha bench [NAME] [JMH ARGUMENTS]
-       ./hypha bench fan-out | observation | coordination | rollout
+       ./hypha bench fan-out | observation | coordination | rollout | stream
        ./hypha bench graph-checkpoints [DIRECTORY [SCALE...]]
        ./hypha bench graph-processes DIRECTORY GRAPH...
 
@@ -353,6 +355,7 @@ peer or a limit in the same run, because only such ratios hold beyond this machi
   coordination
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls; no JMH
   rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale; no JMH
+  stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events; no JMH
   graph-checkpoints
               a graph job with checkpoints on a disk, against the same without, in turn; no JMH
   graph-processes

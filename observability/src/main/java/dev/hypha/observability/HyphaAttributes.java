@@ -31,6 +31,9 @@ public final class HyphaAttributes {
     public static final AttributeKey<String> CHANGE = AttributeKey.stringKey("hypha.membership.change");
     /// The number of a consensus group.
     public static final AttributeKey<String> GROUP = AttributeKey.stringKey("hypha.group");
+
+    /// The name of a stream job.
+    public static final AttributeKey<String> JOB = AttributeKey.stringKey("hypha.job.name");
     /// What became of an event: `delivered` or `dropped`.
     public static final AttributeKey<String> DELIVERY = AttributeKey.stringKey("hypha.delivery");
 

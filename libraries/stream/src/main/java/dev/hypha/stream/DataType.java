@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.util.stream.Stream;
 
 /// A type with its type arguments, such as `List<View>`. Most methods also accept a plain class.
+@SuppressWarnings("UnusedTypeParameter") // it lets the compiler match the type with its stream
 public final class DataType<T> {
     private final JavaType type;
 

@@ -8,6 +8,7 @@ public final class Outputs {
     private final Plan plan;
 
     /// The name of an output, for [EventStream#to].
+    @SuppressWarnings("UnusedTypeParameter") // it lets the compiler match the sink with its stream
     public record Output<T>(String name) {}
 
     Outputs(Plan plan) {

@@ -46,7 +46,6 @@ class StreamClusterTest {
 
     @AfterEach
     void close() {
-        cluster.workers().forEach(cluster::kill);
         cluster.close();
     }
 

@@ -9,8 +9,8 @@ import java.util.Arrays;
 /// @param encoding the encoding of the characters
 /// @param offset the length of the byte order mark, or 0
 public record TextStart(Charset encoding, int offset) {
-    /// Examines the first bytes of a file. Only four of them decide the encoding, so it stays the same while the file
-    /// grows.
+    /// Examines the first bytes of a file. Only four of them decide the encoding, so it stays the same while the
+    /// file grows.
     ///
     /// @param file the name for error messages
     /// @param first 16 bytes or more, if the file has them

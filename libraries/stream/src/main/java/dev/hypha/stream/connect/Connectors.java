@@ -22,9 +22,12 @@ public final class Connectors implements StreamExtension {
     @Override
     public Map<String, Function<Options, Source<?>>> sources() {
         return Map.of(
-                JSON, options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
-                "csv", options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
-                "text", options -> fileSource(options, TextLines::in, LINE_OPTIONS));
+                JSON,
+                options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
+                "csv",
+                options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
+                "text",
+                options -> fileSource(options, TextLines::in, LINE_OPTIONS));
     }
 
     @Override

@@ -37,7 +37,8 @@ public final class FileSource<T> implements Source<T> {
     /// Reads only the files whose names match a glob, such as `*.jsonl`. By default all are read, except names that
     /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
     public FileSource<T> matching(String pattern) {
-        return new FileSource<>(new FileSettings(settings.path(), Optional.of(pattern), settings.follows(), settings.text()), formats);
+        return new FileSource<>(
+                new FileSettings(settings.path(), Optional.of(pattern), settings.follows(), settings.text()), formats);
     }
 
     /// Ends the input at the current end of the files. Their last lines need no line end.
@@ -47,7 +48,8 @@ public final class FileSource<T> implements Source<T> {
 
     /// Sets what is not to be detected, as in `TextFormat.OPEN.with("encoding", "windows-1252")`.
     public FileSource<T> format(TextFormat text) {
-        return new FileSource<>(new FileSettings(settings.path(), settings.pattern(), settings.follows(), text), formats);
+        return new FileSource<>(
+                new FileSettings(settings.path(), settings.pattern(), settings.follows(), text), formats);
     }
 
     @Override

@@ -11,7 +11,8 @@ import java.util.Optional;
 /// Converts events to and from JSON, in the same way for all sources and sinks. Thread safe.
 ///
 /// A field that is missing or null is refused unless it is an `Optional`, and so is a value that does not fit its
-/// field. Unknown fields are ignored. Times are written as ISO 8601, and read from that or from milliseconds since 1970.
+/// field. Unknown fields are ignored. Times are written as ISO 8601, and read from that or from milliseconds since
+/// 1970.
 public final class EventJson<T> {
     private final ObjectReader reader;
     private final ObjectWriter writer;
@@ -27,7 +28,9 @@ public final class EventJson<T> {
     /// @throws IllegalArgumentException if the bytes are not such an event, with the reason
     public T read(byte[] bytes, int from, int length) {
         boolean hasByteOrderMark = length >= 3
-                && bytes[from] == (byte) 0xEF && bytes[from + 1] == (byte) 0xBB && bytes[from + 2] == (byte) 0xBF;
+                && bytes[from] == (byte) 0xEF
+                && bytes[from + 1] == (byte) 0xBB
+                && bytes[from + 2] == (byte) 0xBF;
         int skip = hasByteOrderMark ? 3 : 0;
         try {
             return Optional.<T>ofNullable(reader.readValue(bytes, from + skip, length - skip))

@@ -68,7 +68,7 @@ public interface Source<T> {
             return id();
         }
 
-        /// Emits the next events, up to about [Columns#ROWS]. Exceptions of the emitter must pass through.
+        /// Emits the next events, up to about 2,000. Exceptions of the emitter must pass through.
         Supply read(Emitter<T> out) throws IOException;
     }
 

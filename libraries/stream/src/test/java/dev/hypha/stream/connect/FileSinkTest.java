@@ -24,7 +24,8 @@ class FileSinkTest extends TransactionalSinkContract {
     protected List<View> visible() throws InterruptedException {
         Queue<View> views = new ConcurrentLinkedQueue<>();
         Sink<View> collect = _ -> results -> results.forEach(views::add);
-        try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class).to(out.sink("out", collect)))
+        try (RunningStream job = StreamJob.of(
+                        (in, out) -> in.events("in", View.class).to(out.sink("out", collect)))
                 .source("in", JsonLines.in(folder).matching("*.jsonl").once())
                 .workers(2)
                 .start()) {

@@ -6,7 +6,7 @@ import dev.hypha.stream.internal.worker.Round;
 import java.util.List;
 import java.util.Optional;
 
-/// The workers of a job. No method waits for long. Each may throw a [Breakdown].
+/// The workers of a job. No method waits for long. Each may throw a `Breakdown`.
 public interface Crew {
     /// Starts workers.
     ///

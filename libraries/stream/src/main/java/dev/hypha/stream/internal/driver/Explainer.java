@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// Says in sentences why a window has not closed, and what limits the speed of a job.
 record Explainer(Plan plan, Observation earlier, Observation seen) {
     private static final long STUCK_MILLIS = 5000;
+    private static final long AHEAD_MILLIS = 600_000;
 
     /// A sink limits the job if it has stopped the reading for this share of the time.
     private static final double NOTABLE_LOAD = 0.1;
@@ -57,6 +58,11 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                 sentences.add("Windows no longer wait for " + String.join(", ", silent) + " of the "
                         + input.step().label() + ", after " + span(input.silence()) + " without events.");
             }
+        }
+        if (seen.eventTime() != Long.MAX_VALUE && seen.eventTime() > now + AHEAD_MILLIS) {
+            sentences.add(
+                    "Event time is " + span(seen.eventTime() - now)
+                            + " ahead of the clock. If an event had a wrong time, filter such events, and start from a savepoint before it.");
         }
         return sentences;
     }

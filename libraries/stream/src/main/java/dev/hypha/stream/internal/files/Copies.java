@@ -45,7 +45,8 @@ final class Copies {
     }
 
     void forget(Cursor<?> cursor) {
-        originals.computeIfPresent(cursor.head.hash(), (_, alike) -> alike.remove(cursor) && alike.isEmpty() ? null : alike);
+        originals.computeIfPresent(
+                cursor.head.hash(), (_, alike) -> alike.remove(cursor) && alike.isEmpty() ? null : alike);
     }
 
     /// Whether a file has a waiting copy. It must not be read further then, or its mark might not fit the copy.

@@ -30,7 +30,9 @@ public final class CsvEncoder {
 
     public static <T> LineEncoder<T> of(DataType<T> type) {
         List<Cell> cells = cells(new Cell("", Optional::of), Json.MAPPER.constructType(type.type()), List.of());
-        String header = cells.stream().map(cell -> cell.name.isEmpty() ? "value" : cell.name).collect(Collectors.joining(",", "", "\n"));
+        String header = cells.stream()
+                .map(cell -> cell.name.isEmpty() ? "value" : cell.name)
+                .collect(Collectors.joining(",", "", "\n"));
         return new LineEncoder<>(EXTENSION, header, result -> {
             String row = cells.stream()
                     .map(cell -> cell.value.apply(result).map(CsvEncoder::text).orElse(""))
@@ -42,20 +44,26 @@ public final class CsvEncoder {
 
     private static List<Cell> cells(Cell whole, JavaType type, List<JavaType> around) {
         if (type.hasRawClass(Optional.class)) {
-            Cell content = new Cell(whole.name, result -> whole.value.apply(result).flatMap(value -> (Optional<?>) value));
+            Cell content =
+                    new Cell(whole.name, result -> whole.value.apply(result).flatMap(value -> (Optional<?>) value));
             return cells(content, type.containedTypeOrUnknown(0), around);
         } else if (!type.isRecordType() || around.contains(type)) {
             return List.of(whole);
         }
         RecordAccess access = new RecordAccess(type.getRawClass());
         List<JavaType> path = Stream.concat(around.stream(), Stream.of(type)).toList();
-        return IntStream.range(0, access.fields().size()).boxed().flatMap(at -> {
-            RecordComponent field = access.fields().get(at);
-            Cell part = new Cell((whole.name.isEmpty() ? "" : whole.name + ".") + field.getName(),
-                    result -> whole.value.apply(result).map(record -> access.get(record, at)));
-            JavaType partType = Json.MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings());
-            return cells(part, partType, path).stream();
-        }).toList();
+        return IntStream.range(0, access.fields().size())
+                .boxed()
+                .flatMap(at -> {
+                    RecordComponent field = access.fields().get(at);
+                    Cell part = new Cell(
+                            (whole.name.isEmpty() ? "" : whole.name + ".") + field.getName(),
+                            result -> whole.value.apply(result).map(record -> access.get(record, at)));
+                    JavaType partType =
+                            Json.MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings());
+                    return cells(part, partType, path).stream();
+                })
+                .toList();
     }
 
     private static String text(Object value) {

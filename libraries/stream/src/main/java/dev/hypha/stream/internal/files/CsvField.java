@@ -20,7 +20,8 @@ record CsvField(String name, boolean isOptional, boolean isNumber, Optional<Scal
     static CsvField of(RecordComponent field) {
         JavaType declared = Json.MAPPER.constructType(field.getGenericType());
         boolean isOptional = declared.hasRawClass(Optional.class);
-        Class<?> type = DataType.of((isOptional ? declared.containedTypeOrUnknown(0) : declared).getRawClass()).raw();
+        Class<?> type = DataType.of((isOptional ? declared.containedTypeOrUnknown(0) : declared).getRawClass())
+                .raw();
         Optional<Scalar> scalar = Scalar.of(type);
         if (scalar.isEmpty() && type != String.class) {
             throw new IllegalArgumentException("the field '" + field.getName() + "' is a " + type.getSimpleName()
@@ -33,7 +34,9 @@ record CsvField(String name, boolean isOptional, boolean isNumber, Optional<Scal
     List<Integer> columnsIn(List<String> header) {
         boolean isExact = header.contains(name);
         return IntStream.range(0, header.size())
-                .filter(column -> isExact ? header.get(column).equals(name) : bare(header.get(column)).equalsIgnoreCase(bare(name)))
+                .filter(column -> isExact
+                        ? header.get(column).equals(name)
+                        : bare(header.get(column)).equalsIgnoreCase(bare(name)))
                 .boxed()
                 .toList();
     }
@@ -51,7 +54,8 @@ record CsvField(String name, boolean isOptional, boolean isNumber, Optional<Scal
             Object value = scalar.isEmpty() ? cell : scalar.get().parse(hasDecimals ? row.withPoint(cell) : cell);
             return isOptional ? Optional.of(value) : value;
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the field '" + name + "' " + (cell.isEmpty() ? "is empty" : e.getMessage()), e);
+            throw new IllegalArgumentException(
+                    "the field '" + name + "' " + (cell.isEmpty() ? "is empty" : e.getMessage()), e);
         }
     }
 }

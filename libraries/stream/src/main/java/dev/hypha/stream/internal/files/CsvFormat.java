@@ -33,14 +33,17 @@ public final class CsvFormat<T> implements FileFormat<T> {
     public CsvFormat(DataType<T> events, TextFormat text) {
         type = events.raw();
         if (!type.isRecord()) {
-            throw new IllegalArgumentException("rows of CSV are records, and the program reads "
-                    + type.getSimpleName() + "; declare a record, or use the type text");
+            throw new IllegalArgumentException("rows of CSV are records, and the program reads " + type.getSimpleName()
+                    + "; declare a record, or use the type text");
         }
         access = new RecordAccess(type);
         fields = access.fields().stream().map(CsvField::of).toList();
         names = fields.stream().map(CsvField::name).toList();
         hasHeader = text.header().orElse(true);
-        text.separator().map(List::of).orElse(USUAL).forEach(each -> splitters.put(each, new RowFields(each, text.decimal())));
+        text.separator()
+                .map(List::of)
+                .orElse(USUAL)
+                .forEach(each -> splitters.put(each, new RowFields(each, text.decimal())));
     }
 
     @Override
@@ -99,7 +102,9 @@ public final class CsvFormat<T> implements FileFormat<T> {
             header = hasHeader ? first : names;
             columns = fields.stream().map(field -> field.columnsIn(header)).toList();
             fault = IntStream.range(0, fields.size())
-                    .filter(at -> columns.get(at).isEmpty() ? !fields.get(at).isOptional() : columns.get(at).size() > 1)
+                    .filter(at -> columns.get(at).isEmpty()
+                            ? !fields.get(at).isOptional()
+                            : columns.get(at).size() > 1)
                     .mapToObj(at -> "the header must have one column '" + names.get(at) + "', and has "
                             + RowFields.shown(header.toString()))
                     .findFirst();
@@ -126,7 +131,8 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 return Optional.empty();
             } else if (fault.isPresent()) {
                 throw new IllegalArgumentException(fault.get());
-            } else if (cells.size() > header.size() && !cells.stream().skip(header.size()).allMatch(String::isEmpty)) {
+            } else if (cells.size() > header.size()
+                    && !cells.stream().skip(header.size()).allMatch(String::isEmpty)) {
                 throw new IllegalArgumentException("it has " + cells.size() + " cells for " + header.size()
                         + " columns; put quotes around cells that contain the separator (" + separator + ")");
             }

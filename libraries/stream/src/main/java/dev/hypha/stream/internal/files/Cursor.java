@@ -63,7 +63,9 @@ final class Cursor<T> implements Source.Partition<T> {
 
     /// Whether a file has the bytes that were read last.
     boolean continuesIn(OpenFile file) throws IOException {
-        return file.size() >= mark.offset() && head.isOf(file) && Mark.checkOf(head.hash(), file, mark.offset()) == mark.check();
+        return file.size() >= mark.offset()
+                && head.isOf(file)
+                && Mark.checkOf(head.hash(), file, mark.offset()) == mark.check();
     }
 
     /// Notes that the file is still the same, after a change of its name or size.
@@ -87,8 +89,13 @@ final class Cursor<T> implements Source.Partition<T> {
     @Override
     public String id() {
         if (id == null) {
-            id = Long.toHexString(head.hash() + seen.key().toString().replaceFirst("dev=\\w+", "").chars()
-                    .asLongStream().reduce(0, (hash, sign) -> 1_000_003 * hash + sign));
+            id = Long.toHexString(head.hash()
+                    + seen.key()
+                            .toString()
+                            .replaceFirst("dev=\\w+", "")
+                            .chars()
+                            .asLongStream()
+                            .reduce(0, (hash, sign) -> 1_000_003 * hash + sign));
         }
         return id;
     }
@@ -127,9 +134,10 @@ final class Cursor<T> implements Source.Partition<T> {
         int to = bytes.length;
         int at = (int) (mark.offset() - base);
         // The second look finds a truncation during the first, which can leave zeros or new lines in the bytes.
-        if (base + to < until || Mark.checkOf(head.hash(), bytes, at) != mark.check()
+        if (base + to < until
+                || Mark.checkOf(head.hash(), bytes, at) != mark.check()
                 || Mark.checkOf(head.hash(), bytes, to) != Mark.checkOf(head.hash(), file, until)
-                || !continuesIn(file) ) {
+                || !continuesIn(file)) {
             isInDoubt = true;
             return;
         }
@@ -148,12 +156,15 @@ final class Cursor<T> implements Source.Partition<T> {
             if (end == to && isFull) {
                 out.broken(broken(file, base + at, Lines.TOO_LONG, Arrays.copyOfRange(bytes, at, at + Lines.SAMPLE)));
                 isInLongLine = true;
-            } else if (end < to || isFinal || (until == limit && head.decoder().isWhole(lines.lenient(bytes, at, to)))) {
+            } else if (end < to
+                    || isFinal
+                    || (until == limit && head.decoder().isWhole(lines.lenient(bytes, at, to)))) {
                 Optional<T> event = Optional.empty();
                 try {
                     event = lines.decode(bytes, at, end, head.decoder());
                 } catch (IllegalArgumentException e) {
-                    out.broken(broken(file, base + at, String.valueOf(e.getMessage()), Arrays.copyOfRange(bytes, at, end)));
+                    out.broken(broken(
+                            file, base + at, String.valueOf(e.getMessage()), Arrays.copyOfRange(bytes, at, end)));
                 }
                 event.ifPresent(out::emit);
             } else {

@@ -26,7 +26,9 @@ public final class FileAppender<T> implements Sink.Writer<T> {
     /// Unlike a channel, the stream is not closed within a line when its thread is interrupted.
     private record Target(Path path, FileOutputStream out, AppendLock lock, Instant begun) {
         boolean isUsable() {
-            return Files.exists(path) && path.toFile().length() < SIZE_MAX && Instant.now().isBefore(begun.plus(AGE_MAX));
+            return Files.exists(path)
+                    && path.toFile().length() < SIZE_MAX
+                    && Instant.now().isBefore(begun.plus(AGE_MAX));
         }
     }
 
@@ -72,7 +74,8 @@ public final class FileAppender<T> implements Sink.Writer<T> {
     private Target begin() throws IOException {
         AppendLock.repairAbandoned(folder);
         Instant now = Instant.now();
-        String name = lane + "-" + TIME.format(now) + "-" + UUID.randomUUID().toString().substring(0, 8) + encoder.extension();
+        String name = lane + "-" + TIME.format(now) + "-"
+                + UUID.randomUUID().toString().substring(0, 8) + encoder.extension();
         Path path = folder.path().resolve(name);
         AppendLock lock = AppendLock.take(folder, name).orElseThrow(() -> new IOException(path + " cannot be locked"));
         try {

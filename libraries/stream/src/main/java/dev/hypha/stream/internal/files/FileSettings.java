@@ -27,17 +27,20 @@ public record FileSettings(Path path, Optional<String> pattern, boolean follows,
 
     /// Which names in the folder are read.
     PathMatcher names() {
-        return pattern.map(FileSettings::glob).orElse(name -> !UNFINISHED.matcher(name.toString()).matches());
+        return pattern.map(FileSettings::glob)
+                .orElse(name -> !UNFINISHED.matcher(name.toString()).matches());
     }
 
     private static PathMatcher glob(String pattern) {
-        String rule = "the pattern must match names within one folder, as *.jsonl does, was '" + RowFields.shown(pattern) + "'";
+        String rule = "the pattern must match names within one folder, as *.jsonl does, was '"
+                + RowFields.shown(pattern) + "'";
         if (pattern.isBlank() || pattern.contains("/")) {
             throw new IllegalArgumentException(rule);
         }
         try {
             PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-            return name -> glob.matches(name) && (pattern.startsWith(".") || !name.toString().startsWith("."));
+            return name -> glob.matches(name)
+                    && (pattern.startsWith(".") || !name.toString().startsWith("."));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(rule, e);
         }

@@ -32,7 +32,10 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
         private static final Pattern NAME = Pattern.compile("([0-9]{1,18})_([0-9a-f-]+)(\\.[a-z]+)\\.[a-z]+");
 
         static Stream<Ticket> among(List<String> names, String kind) {
-            return names.stream().filter(name -> name.endsWith(kind)).map(NAME::matcher).filter(Matcher::matches)
+            return names.stream()
+                    .filter(name -> name.endsWith(kind))
+                    .map(NAME::matcher)
+                    .filter(Matcher::matches)
                     .map(name -> new Ticket(Long.parseLong(name.group(1)), name.group(2), name.group(3)));
         }
 
@@ -115,11 +118,14 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     /// Completes the last commit, deletes the drafts that can no longer be committed, and returns the marker.
     private Ticket settle() throws IOException {
         List<String> names = SinkFolder.names(own);
-        Ticket last = Ticket.among(names, MARKER).max(Comparator.comparingLong(Ticket::number))
+        Ticket last = Ticket.among(names, MARKER)
+                .max(Comparator.comparingLong(Ticket::number))
                 .orElseThrow(() -> new IOException(own + " has no marker; if it was deleted, delete this folder too"));
         if (Files.exists(last.in(own, DRAFT))) {
             SinkFolder.sync(own);
-            move(last.in(own, DRAFT), folder.path().resolve(String.format(Locale.ROOT, "%s-%010d%s", lane, last.number, last.extension)));
+            move(
+                    last.in(own, DRAFT),
+                    folder.path().resolve(String.format(Locale.ROOT, "%s-%010d%s", lane, last.number, last.extension)));
             SinkFolder.sync(folder.path());
         }
         for (Ticket draft : Ticket.among(names, DRAFT).toList()) {

@@ -66,8 +66,10 @@ public final class FolderReader<T> implements Source.Reader<T> {
         inventory = new Inventory<>(settings, format, context, millis.getAsLong());
         listing = Listing.of(settings.path(), names);
         if (!settings.follows() && !listing.exists()) {
-            throw new StreamException(StreamException.Kind.INPUT, "there is no file or folder "
-                    + settings.path().toAbsolutePath() + "; correct the path, which every worker must see");
+            throw new StreamException(
+                    StreamException.Kind.INPUT,
+                    "there is no file or folder " + settings.path().toAbsolutePath()
+                            + "; correct the path, which every worker must see");
         }
         takeListing();
     }
@@ -95,10 +97,12 @@ public final class FolderReader<T> implements Source.Reader<T> {
         rotate(millis.getAsLong());
         List<Source.Partition<T>> all = new ArrayList<>(listed.keySet());
         // A file that has got its first line stays for one more scan, by which its owner has seen that line too.
-        Stream.concat(empty.stream(), emptyBefore.stream()).distinct()
-                .forEach(name -> all.add(new Placeholder<>(name, name + " (it has no whole line of data)", Supply.CAUGHT_UP)));
-        delay().ifPresent(why -> all.add(
-                new Placeholder<>("waiting " + context.worker(), settings.path() + " (" + why + ")", Supply.UNAVAILABLE)));
+        Stream.concat(empty.stream(), emptyBefore.stream())
+                .distinct()
+                .forEach(name ->
+                        all.add(new Placeholder<>(name, name + " (it has no whole line of data)", Supply.CAUGHT_UP)));
+        delay().ifPresent(why -> all.add(new Placeholder<>(
+                "waiting " + context.worker(), settings.path() + " (" + why + ")", Supply.UNAVAILABLE)));
         return all;
     }
 
@@ -120,8 +124,10 @@ public final class FolderReader<T> implements Source.Reader<T> {
                 .filter(cursor -> cursor.hasBacklog() && !listed.containsKey(cursor))
                 .forEach(waiting::add);
         emptyBefore = empty;
-        empty = inventory.empty()
-                .filter(file -> settings.follows() && context.owns(file.path().getFileName().toString().hashCode()))
+        empty = inventory
+                .empty()
+                .filter(file -> settings.follows()
+                        && context.owns(file.path().getFileName().toString().hashCode()))
                 .map(Sighting::name)
                 .sorted()
                 .limit(SILENT_MAX)

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The top of a file, up to the end of its first line of data. It stays the same when the file grows, moves or is copied.
+/// The top of a file, up to the end of its first line of data. It stays the same when the file grows, moves or is
+/// copied.
 ///
 /// @param hash of these bytes
 /// @param start the offset of that line
@@ -29,7 +30,8 @@ record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decode
             boolean isFull = bytes.length >= Lines.LENGTH_MAX;
             boolean isAtEnd = size <= length || bytes.length < length;
             try {
-                Optional<Head<T>> head = parse(bytes, isFull || (isAtEnd && !settings.follows()), settings.text(), format);
+                Optional<Head<T>> head =
+                        parse(bytes, isFull || (isAtEnd && !settings.follows()), settings.text(), format);
                 if (head.isEmpty() && isFull) {
                     return Optional.of(refused(bytes, "the file has no data in its first 4 MiB; remove its top"));
                 } else if (head.isPresent() || isAtEnd) {
@@ -37,14 +39,21 @@ record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decode
                 }
             } catch (TextException e) {
                 // The first bytes of a wide character look like no text.
-                return bytes.length < 4 && settings.follows() ? Optional.empty() : Optional.of(refused(bytes, e.problem()));
+                return bytes.length < 4 && settings.follows()
+                        ? Optional.empty()
+                        : Optional.of(refused(bytes, e.problem()));
             }
         }
     }
 
     private static <T> Head<T> refused(byte[] bytes, String reason) {
         int end = Math.min(bytes.length, 4);
-        return new Head<>(hashOf(bytes, end), 0, end, Lines.PLAIN, (_, _, _) -> Optional.empty(),
+        return new Head<>(
+                hashOf(bytes, end),
+                0,
+                end,
+                Lines.PLAIN,
+                (_, _, _) -> Optional.empty(),
                 Optional.of(reason + ", or leave it out with the option 'pattern'"));
     }
 

@@ -108,7 +108,9 @@ final class Inventory<T> {
 
     private boolean isUnknown(Sighting seen) {
         Other other = others.get(seen.key());
-        return other == null ? !cursors.containsKey(seen.key()) : other.group.filter(loose::has).isPresent();
+        return other == null
+                ? !cursors.containsKey(seen.key())
+                : other.group.filter(loose::has).isPresent();
     }
 
     private Optional<Cursor<T>> adopt(Sighting seen, OpenFile file, long now) throws IOException {
@@ -147,7 +149,10 @@ final class Inventory<T> {
 
     /// The wanted files that have no line of data yet.
     Stream<Sighting> empty() {
-        return others.values().stream().filter(other -> other.group.isEmpty()).map(Other::seen).filter(Sighting::isWanted);
+        return others.values().stream()
+                .filter(other -> other.group.isEmpty())
+                .map(Other::seen)
+                .filter(Sighting::isWanted);
     }
 
     /// Why there may be events that no cursor reads yet.

@@ -17,7 +17,13 @@ public record LineEncoder<T>(String extension, String header, Function<T, byte[]
 
     /// Writes `toString()`, with line ends in it as `\n` and `\r`.
     public static <T> LineEncoder<T> text() {
-        return new LineEncoder<>(".txt", "", result -> result.toString().replace("\n", "\\n").replace("\r", "\\r").getBytes(UTF_8));
+        return new LineEncoder<>(
+                ".txt",
+                "",
+                result -> result.toString()
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                        .getBytes(UTF_8));
     }
 
     /// Writes results in pieces of whole lines.

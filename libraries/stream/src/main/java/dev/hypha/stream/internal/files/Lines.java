@@ -73,8 +73,8 @@ public final class Lines {
         return unit == '\n' || unit == '\r';
     }
 
-    /// As [#end], but passes over line ends in quotes. A row with a stray quote ends with its first line, so that it
-    /// does not take good rows with it.
+    /// As [#end], but passes over line ends in quotes. A row with a stray quote ends with its first line, so that
+    /// it does not take good rows with it.
     int rowEnd(byte[] bytes, int from, int to, char separator, boolean isAll) {
         Field field = Field.NEW;
         for (int at = from; at + width <= to; at += width) {
@@ -97,7 +97,12 @@ public final class Lines {
         return isAll && field == Field.QUOTED ? end(bytes, from, to) : to;
     }
 
-    private enum Field { NEW, BARE, QUOTED, CLOSED }
+    private enum Field {
+        NEW,
+        BARE,
+        QUOTED,
+        CLOSED
+    }
 
     /// A line as UTF-8, where a wrong letter does no harm.
     byte[] lenient(byte[] bytes, int from, int to) {
@@ -116,7 +121,10 @@ public final class Lines {
             return decoder.decode(bytes, from, to - from);
         }
         try {
-            byte[] line = encoding.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from)).toString().getBytes(UTF_8);
+            byte[] line = encoding.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes, from, to - from))
+                    .toString()
+                    .getBytes(UTF_8);
             return decoder.decode(line, 0, line.length);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(

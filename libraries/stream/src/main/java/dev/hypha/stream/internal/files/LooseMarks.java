@@ -50,8 +50,8 @@ final class LooseMarks {
         return all().anyMatch(loose -> scan - loose.scan < SCANS && loose.mark.isListed());
     }
 
-    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there, and it
-    /// does not matter which of them gets it.
+    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there,
+    /// and it does not matter which of them gets it.
     Optional<Mark> claim(long hash, OpenFile file) throws IOException {
         var offsets = marks.getOrDefault(Mark.groupOf(hash), Collections.emptyNavigableMap());
         for (var each : offsets.headMap(file.size(), true).descendingMap().entrySet()) {
@@ -66,7 +66,8 @@ final class LooseMarks {
     /// Ends a scan, and forgets the marks that have been loose since before a time.
     void expire(long before) {
         scan++;
-        List<Loose> kept = all().filter(loose -> scan - loose.scan < SCANS || loose.since > before).toList();
+        List<Loose> kept = all().filter(loose -> scan - loose.scan < SCANS || loose.since > before)
+                .toList();
         marks.clear();
         kept.forEach(this::put);
     }

@@ -65,7 +65,8 @@ record Mark(int group, long offset, int check, boolean isInLongLine, boolean isL
         ByteReader in = new ByteReader(position);
         int version = in.octet();
         if (version != VERSION) {
-            throw new StreamException(StreamException.Kind.STATE,
+            throw new StreamException(
+                    StreamException.Kind.STATE,
                     "the positions of files have the format " + version + "; resume with the release that wrote them");
         }
         List<Mark> marks = new ArrayList<>();

@@ -16,7 +16,8 @@ import java.util.Optional;
 /// @param stamp changes with the file's times
 /// @param isWanted whether its name is one that the source reads
 record Sighting(Path path, Object key, long size, long stamp, boolean isWanted) {
-    /// Clocks of file systems are coarse: a file that has changed this recently may change again with the same time.
+    /// Clocks of file systems are coarse: a file that has changed this recently may change again with the same
+    /// time.
     private static final long TICK_MILLIS = 50;
 
     /// Looks at a path, and returns nothing unless it is a regular file.
@@ -38,7 +39,8 @@ record Sighting(Path path, Object key, long size, long stamp, boolean isWanted) 
     static long stamp(BasicFileAttributes file) {
         return Math.abs(System.currentTimeMillis() - file.lastModifiedTime().toMillis()) < TICK_MILLIS
                 ? System.nanoTime()
-                : ((long) file.creationTime().hashCode() << 32) + file.lastModifiedTime().hashCode();
+                : ((long) file.creationTime().hashCode() << 32)
+                        + file.lastModifiedTime().hashCode();
     }
 
     /// The same file now, if it still has this name.

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// @param number its number, from 1
 /// @param history the results that it continues
 /// @param moment the round at whose end it was taken
-/// @param shapes the parts of each stored [Shape], by the label of its step
+/// @param shapes the parts of each stored `Shape`, by the label of its step
 /// @param layouts the fields of all records that the job has ever stored
 /// @param totals the counters of each step, by its label
 /// @param shares what each worker has stored

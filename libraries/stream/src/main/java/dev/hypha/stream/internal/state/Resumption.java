@@ -83,6 +83,9 @@ public final class Resumption {
                 .flatMap(number -> load(number).stream())
                 .findFirst()
                 .orElse(Checkpoint.NONE);
+        if (own.number() != newest && !archive().numbers().equals(numbers)) {
+            return find(random); // a running driver has replaced them meanwhile
+        }
         String origin = job.resume().savepoint() + "@" + job.resume().submission();
         boolean fromSavepoint =
                 !job.resume().savepoint().isEmpty() && !own.history().origin().equals(origin);

@@ -32,9 +32,15 @@ public record Scalar(String expected, Function<String, Object> parser) {
 
     public static final Map<Class<?>, Scalar> ALL = Map.ofEntries(
             entry(Long.class, "a whole number of 64 bits, with all its digits", RowFields::wholeNumber),
-            entry(Integer.class, "a whole number of 32 bits", text -> whole(text).intValueExact()),
+            entry(
+                    Integer.class,
+                    "a whole number of 32 bits",
+                    text -> whole(text).intValueExact()),
             entry(Short.class, "a whole number of 16 bits", text -> whole(text).shortValueExact()),
-            entry(Byte.class, "a whole number from -128 to 127", text -> whole(text).byteValueExact()),
+            entry(
+                    Byte.class,
+                    "a whole number from -128 to 127",
+                    text -> whole(text).byteValueExact()),
             entry(BigInteger.class, "a whole number", text -> decimal(text).toBigIntegerExact()),
             entry(BigDecimal.class, "a number", Scalar::decimal),
             entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(text))),
@@ -43,7 +49,10 @@ public record Scalar(String expected, Function<String, Object> parser) {
             entry(Instant.class, TIME, Times::instant),
             entry(ZonedDateTime.class, TIME, Times::zoned),
             entry(OffsetDateTime.class, TIME, text -> Times.zoned(text).toOffsetDateTime()),
-            entry(LocalDateTime.class, "a time such as 2026-03-01T12:00", text -> LocalDateTime.parse(Times.withT(text))),
+            entry(
+                    LocalDateTime.class,
+                    "a time such as 2026-03-01T12:00",
+                    text -> LocalDateTime.parse(Times.withT(text))),
             entry(LocalDate.class, "a date such as 2026-03-01", LocalDate::parse),
             entry(LocalTime.class, "a time of day such as 12:00:00", LocalTime::parse),
             entry(YearMonth.class, "a month such as 2026-03", YearMonth::parse),
@@ -57,11 +66,15 @@ public record Scalar(String expected, Function<String, Object> parser) {
 
     public static Optional<Scalar> of(Class<?> type) {
         if (type.isEnum()) {
-            List<Enum<?>> all = Stream.of(type.getEnumConstants()).<Enum<?>>map(each -> (Enum<?>) each).toList();
-            return Optional.of(new Scalar("one of " + all.stream().map(Enum::name).toList(), text -> all.stream()
-                    .filter(each -> each.name().equalsIgnoreCase(text))
-                    .max(Comparator.comparing(each -> each.name().equals(text)))
-                    .orElseThrow(IllegalArgumentException::new)));
+            List<Enum<?>> all = Stream.of(type.getEnumConstants())
+                    .<Enum<?>>map(each -> (Enum<?>) each)
+                    .toList();
+            return Optional.of(new Scalar(
+                    "one of " + all.stream().map(Enum::name).toList(),
+                    text -> all.stream()
+                            .filter(each -> each.name().equalsIgnoreCase(text))
+                            .max(Comparator.comparing(each -> each.name().equals(text)))
+                            .orElseThrow(IllegalArgumentException::new)));
         }
         return Optional.ofNullable(ALL.get(MethodType.methodType(type).wrap().returnType()));
     }

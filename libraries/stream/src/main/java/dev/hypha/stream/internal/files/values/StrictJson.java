@@ -33,23 +33,32 @@ import java.util.Objects;
 
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
-    public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build())
-            .addModules(new Jdk8Module(), new JavaTimeModule(), scalars()).defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+    public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
+                    .build())
+            .addModules(new Jdk8Module(), new JavaTimeModule(), scalars())
+            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .enable(
                     DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
                     DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                     DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS, SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.FAIL_ON_EMPTY_BEANS).build();
+            .disable(
+                    SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
+                    SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                    SerializationFeature.FAIL_ON_EMPTY_BEANS)
+            .build();
 
     private StrictJson() {}
 
     private static SimpleModule scalars() {
         SimpleModule module = new SimpleModule("event-scalars");
         Scalar.ALL.forEach((type, scalar) -> {
-            for (Class<?> each : List.of(type, MethodType.methodType(type).unwrap().returnType())) {
+            for (Class<?> each :
+                    List.of(type, MethodType.methodType(type).unwrap().returnType())) {
                 module.<Object>addDeserializer(Erasure.of(each), new ScalarReader(type, scalar));
             }
         });

@@ -36,7 +36,8 @@ final class Times {
         return text.indexOf(' ') == 10 ? text.substring(0, 10) + 'T' + text.substring(11) : text;
     }
 
-    /// As [#zoned]. The most common form is read without a formatter, which would cost more than the rest of its line.
+    /// As [#zoned]. The most common form is read without a formatter, which would cost more than the rest of its
+    /// line.
     static Instant instant(String text) {
         int end = text.length() - 1;
         if (!isCommon(text, end)) {
