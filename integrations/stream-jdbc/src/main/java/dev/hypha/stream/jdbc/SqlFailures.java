@@ -1,0 +1,37 @@
+package dev.hypha.stream.jdbc;
+
+import dev.hypha.stream.StreamException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.regex.Pattern;
+
+/// Separates the failures that end a job from those that pass, by SQLSTATE.
+final class SqlFailures {
+    /// A lost connection, a conflict, a lack of resources, a shutdown or timeout, a failed disk, a lock, a standby.
+    private static final Pattern PASSING = Pattern.compile("(?!08004)(08|40|53|57|58)...|55P03|25006|25P0[34]");
+
+    private SqlFailures() {}
+
+    static StreamException fatal(String reasonAndRemedy) {
+        return new StreamException(StreamException.Kind.FAILED, reasonAndRemedy + ", and resume the job");
+    }
+
+    /// Describes a failure that may pass.
+    ///
+    /// @throws StreamException if another attempt cannot help
+    static IOException passing(Target target, SQLException failure) {
+        String state = failure.getSQLState();
+        String reason = target + " cannot be written: " + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        if (state == null || PASSING.matcher(state).matches()) {
+            return new IOException(reason);
+        }
+        String remedy = switch (state) {
+            case "08004", "28000", "28P01", "3D000" -> "correct the url, the username or the password";
+            case "42501" -> "grant the right";
+            case "42P10" -> "create a unique index on the key columns " + target.key();
+            case "23505" -> "name the unique columns as the sink's key, so that rows are replaced";
+            default -> "make the table fit the results";
+        };
+        throw fatal(reason + " (SQLSTATE " + state + "); " + remedy);
+    }
+}

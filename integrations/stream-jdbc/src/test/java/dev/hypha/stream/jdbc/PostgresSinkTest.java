@@ -1,0 +1,159 @@
+package dev.hypha.stream.jdbc;
+
+import java.net.InetSocketAddress;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static dev.hypha.stream.Bags.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hypha.stream.Count;
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.TransactionalSinkContract;
+import dev.hypha.stream.View;
+import dev.hypha.stream.Window;
+import dev.hypha.stream.spi.Sink;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PostgresSinkTest extends TransactionalSinkContract {
+    private static final List<View> ONE = List.of(View.of("/", 1, 1));
+
+    @BeforeEach
+    void createTable() throws SQLException {
+        Postgres.reset();
+    }
+
+    @Override
+    protected PostgresSink<View> sink() {
+        return into("views");
+    }
+
+    @Override
+    protected List<View> visible() throws SQLException {
+        return Postgres.views();
+    }
+
+    private static <T> PostgresSink<T> into(String table) {
+        return PostgresSink.into(Postgres.database(), table);
+    }
+
+    private static <T> void write(PostgresSink<T> sink, DataType<T> type, List<T> results) throws Exception {
+        sink.check(type);
+        try (var lane = sink.openTransactions(new Sink.Context<>(UUID.randomUUID().toString(), type, Optional.empty()))) {
+            lane.publish(1, results);
+        }
+    }
+
+    private static void assertFatal(String expected, PostgresSink<View> sink) {
+        assertContains(expected, assertThrows(StreamException.class, () -> write(sink, DataType.of(View.class), ONE)));
+    }
+
+    @Test
+    void anUpsertKeepsTheLastCountOfEachWindow() throws Exception {
+        Postgres.sql("CREATE TABLE counts (id serial, key text, window_start timestamp, \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
+        DataType<Count<String, Window>> type = DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
+        PostgresSink<Count<String, Window>> sink = into("Counts");
+        write(sink.upsertBy("key", "window.start"), type, LongStream.range(0, 10_000)
+                .mapToObj(count -> new Count<>("/", Window.of(count % 2 * 1000, 5000), count)).toList());
+        assertEquals(List.of("/ 1970-01-01 00:00:00 9998", "/ 1970-01-01 00:00:01 9999"),
+                Postgres.sql("SELECT concat_ws(' ', key, window_start, count) FROM counts ORDER BY 1"));
+    }
+
+    record Mixed(BigDecimal price, double ratio, List<String> tags, Optional<Window> span, View nested, YearMonth month, Duration took, String note) {}
+
+    @Test
+    void valuesTakeTheTypesOfTheirColumns() throws Exception {
+        Postgres.sql("CREATE TABLE mixed (price numeric, ratio float8, tags text[], span_start date, span_end date,"
+                + " nested jsonb, month date, took interval, note text); CREATE TABLE raw (value bytea)");
+        write(into("mixed"), DataType.of(Mixed.class), List.of(new Mixed(new BigDecimal("12345678901234567890.10"), Double.NaN,
+                List.of("a", "b,c"), Optional.empty(), ONE.getFirst(), YearMonth.of(2026, 10), Duration.ZERO, "\\\0\\u0000")));
+        assertEquals(List.of("12345678901234567890.10 NaN b,c t / 2026-10-01 00:00:00 \\\ufffd\\u0000"),
+                Postgres.sql("SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL, nested->>'page', month, took, note) FROM mixed"));
+        write(into("raw"), DataType.of(byte[].class), List.of(new byte[] {0, -1}));
+        assertEquals(List.of("\\x00ff"), Postgres.sql("SELECT value::text FROM raw"));
+    }
+
+    @Test
+    void namesAreNeverSql() throws Exception {
+        String table = "\"My Schema\".\"a\"\"; --\"";
+        Postgres.sql("CREATE SCHEMA \"My Schema\"; CREATE TABLE " + table + " (\"?'%s\"\" {b}\" text UNIQUE)");
+        PostgresSink<View> sink = into(table);
+        write(sink.column("?'%s\" {b}", "page").upsertBy("?'%s\" {b}"), DataType.of(View.class), ONE);
+        assertEquals(List.of("/"), Postgres.sql("TABLE " + table));
+        assertFatal("does not exist", into("views; DROP TABLE views"));
+        assertEquals(List.of(), visible());
+    }
+
+    @Test
+    void aTableThatDoesNotFitEndsTheJob() throws Exception {
+        assertFatal("'veiws' of jdbc:postgresql://127.0.0.1", into("veiws"));
+        assertFatal("no column 'site', only [page, user, at]", sink().column("site", "page"));
+        assertFatal("create a unique index", sink().upsertBy("page"));
+        assertFatal("no field fills", sink().column("page", "page").upsertBy("at"));
+        assertFatal("both go to", sink().column("page", "page").column("Page", "user"));
+        assertFatal("type bigint", sink().column("user", "page"));
+        Postgres.sql("ALTER TABLE views ALTER page TYPE varchar(3), DROP at");
+        assertFatal("too long", sink().column("page", "at"));
+        assertFatal("no column 'at'", sink());
+    }
+
+    @Test
+    void aUserNeedsThePasswordButNoRightToCreateTables(@TempDir Path folder) throws Exception {
+        sink().openTransactions(context(0)).close();
+        Postgres.sql("CREATE USER ali PASSWORD 'open sesame'; GRANT USAGE ON SCHEMA public TO ali");
+        PostgresDatabase ali = Postgres.database().username("ali");
+        Path file = folder.resolve("password");
+        PostgresSink<View> sink = PostgresSink.into(ali.passwordFile(file), "views");
+        assertFatal("or the password", PostgresSink.into(ali, "views"));
+        assertFatal("006 the option password-file of the sink", sink);
+        Files.writeString(file, "open barley");
+        assertFatal("or the password", sink);
+        Files.writeString(file, "open sesame\r\n", UTF_16);
+        assertFatal("grant the right", sink);
+        Postgres.sql("GRANT INSERT ON views TO ali; GRANT SELECT, INSERT, UPDATE ON hypha_stream_markers TO ali");
+        write(sink, DataType.of(View.class), ONE);
+        write(PostgresSink.into(ali.passwordVariable("HYPHA_TEST_PASSWORD"), "views"), DataType.of(View.class), ONE);
+        assertEquals(2, visible().size());
+    }
+
+    @Test
+    void anOutageIsAnIoException() throws Exception {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            PostgresSink<View> away = PostgresSink.into(Postgres.at(closed.getLocalPort()), "views");
+            assertThrows(IOException.class, () -> away.open(context(0)));
+        }
+        try (var lane = sink().openTransactions(context(0))) {
+            Postgres.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE application_name = 'hypha-stream'");
+            assertThrows(IOException.class, () -> lane.publish(1, ONE));
+        }
+    }
+
+    @Test
+    void aFrozenWorkerLosesItsLock() throws Exception {
+        PostgresSink<View> impatient = PostgresSink.into(Postgres.database().timeout(Duration.ofSeconds(2)), "views");
+        try (var frozen = impatient.openTransactions(context(0)); var successor = sink().openTransactions(context(0))) {
+            assertThrows(IOException.class, () -> frozen.publish(1, () -> {
+                assertDoesNotThrow(() -> successor.publish(1, ONE));
+                return ONE.iterator();
+            }));
+        }
+        assertEquals(ONE, visible());
+    }
+}
