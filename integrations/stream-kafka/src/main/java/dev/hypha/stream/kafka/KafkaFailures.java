@@ -1,0 +1,91 @@
+package dev.hypha.stream.kafka;
+
+import dev.hypha.stream.StreamException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/// Separates the failures that end a job from those that pass.
+final class KafkaFailures {
+    private KafkaFailures() {}
+
+    static StreamException fatal(String reasonAndRemedy) {
+        return new StreamException(StreamException.Kind.FAILED, reasonAndRemedy + ", and resume the job");
+    }
+
+    /// Describes a failure that may pass.
+    ///
+    /// @throws StreamException if another attempt cannot help
+    static IOException passing(Topic topic, Exception failure) {
+        List<Throwable> causes = causes(failure);
+        for (Throwable cause : causes) {
+            Optional<String> remedy = remedy(cause);
+            if (remedy.isPresent()) {
+                throw fatal(topic + " refuses the job: " + cause.getMessage() + "; " + remedy.get());
+            }
+        }
+        String reason = switch (causes.getLast()) {
+            case UnknownTopicOrPartitionException _ -> " does not exist; create it";
+            case TimeoutException _ -> " does not answer; check the brokers, their addresses and security.protocol";
+            case ProducerFencedException _, InvalidProducerEpochException _, InvalidTxnStateException _ -> " has aborted a transaction; if that keeps happening, raise the property transaction.timeout.ms";
+            case Throwable other -> " is not available: " + other.getMessage();
+        };
+        return new IOException(topic + reason, failure);
+    }
+
+    private static Optional<String> remedy(Throwable cause) {
+        return switch (cause) {
+            case AuthenticationException _ -> Optional.of("correct the credentials or the certificates");
+            case AuthorizationException _ -> Optional.of("grant the right");
+            case RecordTooLargeException _, RecordBatchTooLargeException _ ->
+                Optional.of("raise the property max.request.size and the topic's max.message.bytes");
+            case InvalidRecordException _ -> Optional.of("give the sink a key if the topic is compacted");
+            case InvalidTopicException _, PolicyViolationException _ -> Optional.of("use another topic");
+            case UnsupportedVersionException _ -> Optional.of("upgrade the brokers");
+            case KafkaException _ when String.valueOf(cause.getMessage()).contains("transaction.max.timeout.ms") ->
+                Optional.of("lower the property transaction.timeout.ms");
+            default -> Optional.empty();
+        };
+    }
+
+    /// A client that cannot be created has wrong properties, unless only the names of its servers are unknown.
+    static RuntimeException ofCreation(KafkaCluster cluster, KafkaException failure) {
+        Throwable root = causes(failure).getLast();
+        if (root instanceof InterruptedException || String.valueOf(root.getMessage()).contains("No resolvable bootstrap")) {
+            return failure;
+        }
+        // The errors of a login configuration quote parts of it.
+        boolean isLogin = Stream.of(root.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().matches(".*\\.(Jaas\\w+|LoginContext)"));
+        return fatal("the client of " + cluster + " cannot start: "
+                + (isLogin
+                        ? "the login with sasl.jaas.config has failed, which must have the form"
+                                + " '<login module> required username=\"...\" password=\"...\";'"
+                        : root.toString())
+                + "; correct its properties");
+    }
+
+    private static List<Throwable> causes(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            causes.add(each);
+        }
+        return causes;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hypha.stream.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/// The number that a lane has published last, as a record in partition 0 of a compacted topic. The offset of a consumer
+/// group could be part of a transaction too, but it expires.
+record Marker(Topic topic, String lane) {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int IDLE_POLLS_MAX = 150;
+
+    /// Small segments are compacted soon, so there is little to read.
+    private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", String.valueOf(4 << 20));
+
+    ProducerRecord<byte[], byte[]> record(long number) {
+        return new ProducerRecord<>(topic.name(), 0, lane.getBytes(UTF_8), Long.toString(number).getBytes(UTF_8));
+    }
+
+    /// The committed number, or 0.
+    long read() throws IOException, InterruptedException {
+        try (TopicAdmin admin = new TopicAdmin(topic)) {
+            admin.createIfMissing(SETTINGS);
+            String policy = admin.setting("cleanup.policy");
+            if (policy.contains("delete")) {
+                throw KafkaFailures.fatal(topic + " has cleanup.policy=" + policy + ", so its markers would expire; set it to compact");
+            }
+            // The end that a consumer knows lies before the first open transaction, and the marker may lie behind it.
+            return readUpTo(Objects.requireNonNull(admin.offsets(IntStream.of(0), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).get(0)));
+        }
+    }
+
+    private long readUpTo(long end) throws IOException {
+        TopicPartition partition = topic.partition(0);
+        byte[] key = lane.getBytes(UTF_8);
+        byte[] last = null;
+        // The interceptors of a sink are those of producers.
+        try (KafkaConsumer<byte[], byte[]> consumer = topic.cluster().property("interceptor.classes", "").consumer()) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            int idle = 0;
+            while (consumer.position(partition) < end) {
+                ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+                for (ConsumerRecord<byte[], byte[]> record : records) {
+                    last = Arrays.equals(key, record.key()) ? record.value() : last;
+                }
+                idle = records.nextOffsets().isEmpty() ? idle + 1 : 0;
+                if (idle == IDLE_POLLS_MAX) {
+                    throw new IOException(topic + " does not answer, or has an open transaction of another writer");
+                }
+            }
+        }
+        return last == null ? 0 : number(new String(last, UTF_8));
+    }
+
+    private long number(String text) {
+        if (!text.matches("\\d{1,18}")) {
+            throw KafkaFailures.fatal("the marker '" + lane + "' in " + topic + " is not a number; write its last valid value again");
+        }
+        return Long.parseLong(text);
+    }
+}

@@ -1,0 +1,184 @@
+package dev.hypha.stream.kafka;
+
+import org.apache.kafka.clients.admin.TransactionState;
+import dev.hypha.stream.kafka.DoomedJob.Moment;
+import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.stream.kafka.Waiting.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.checkpoint.MemoryCheckpointStore;
+import dev.hypha.stream.Count;
+import dev.hypha.stream.RunningStream;
+import dev.hypha.stream.StreamJob;
+import dev.hypha.stream.StreamProgram;
+import dev.hypha.stream.View;
+import dev.hypha.stream.Window;
+import dev.hypha.stream.Windows;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Kills of jobs and of the broker, and silent partitions. `-Dhypha.trial=true` runs the full length, and judges times.
+@Timeout(240)
+class KafkaTrialTest {
+    private static final int PARTITIONS = 4;
+
+    @TempDir
+    Path folder;
+
+    private final List<Count<String, Window>> counts = new CopyOnWriteArrayList<>();
+    private Broker broker;
+    private String input;
+    private String output;
+    private int sent;
+
+    @BeforeEach
+    void createTopics() throws Exception {
+        broker = Broker.running();
+        input = broker.topic(PARTITIONS);
+        output = broker.topic(2);
+    }
+
+    /// Feeds a job in another JVM until it reaches a moment, and kills it there.
+    private void killAt(Moment moment, int passes, int workers, int timeoutMillis) throws Exception {
+        try (var producer = broker.cluster.producer(Map.of());
+                Jvm job = Jvm.start(folder.resolve("job.log"), DoomedJob.class, broker.address, input, output, folder.resolve("store"), workers, timeoutMillis, moment, passes)) {
+            until(() -> {
+                producer.send(Broker.record(input, sent % PARTITIONS, View.of("/", sent, sent))).get();
+                sent++;
+                return job.hasPrinted(DoomedJob.WAITS);
+            });
+        }
+    }
+
+    @Test
+    @Timeout(1800)
+    void kafkaKilledPublisher() throws Exception {
+        long seed = Long.getLong("hypha.test.seed", 1);
+        Random random = new Random(seed);
+        int kills = Broker.IS_TRIAL ? 50 : 2;
+        for (int kill = 0; kill < kills; kill++) {
+            killAt(Moment.values()[(kill + 2) % 4], random.nextInt(3), 1 + random.nextInt(3), 5000);
+        }
+        try (var store = FileCheckpointStore.open(folder.resolve("store"));
+                RunningStream job = StreamJob.of(Jobs.COPY).source("in", KafkaSource.of(broker.cluster, input))
+                        .sink("out", KafkaSink.into(broker.cluster, output)).workers(3).exactlyOnce(store, Duration.ofMillis(100)).start()) {
+            Jobs.await(job, () -> job.progress().published() >= sent);
+        }
+        assertSameBag(Jobs.views(0, sent), broker.committed(output), "seed " + seed);
+        int aborted = broker.records(output, "read_uncommitted").size() - sent;
+        assertTrue(aborted > 0, "no kill was within a transaction");
+        report(kills + " kills, " + sent + " results once each, " + aborted + " aborted records");
+    }
+
+    @Test
+    void kafkaAbandonedJob() throws Exception {
+        for (Moment moment : Broker.IS_TRIAL ? List.of(Moment.BEFORE_TRANSACTION, Moment.COMMITTED, Moment.RESULTS_WRITTEN) : List.of(Moment.BEFORE_TRANSACTION)) {
+            killAt(moment, 1, 1, 30_000);
+            long killedAt = System.nanoTime();
+            boolean isWithin = moment == Moment.RESULTS_WRITTEN;
+            assertEquals(isWithin, broker.ask(admin -> admin.listTransactions().all()).stream()
+                    .anyMatch(each -> each.state() == TransactionState.ONGOING));
+            View foreign = View.of(moment.name(), 0, 0);
+            broker.send(output, 0, List.of(foreign));
+            broker.send(output, 1, List.of(foreign));
+            assertEquals(2, Collections.frequency(broker.committed(output), foreign));
+            // Within a transaction, its timeout and the 10 s between the broker's checks come first.
+            judge("killed at " + moment + ", records of others were read", killedAt, isWithin ? 30 + 10 + 2 : 2);
+        }
+    }
+
+    private StreamProgram counting(Duration silence, boolean copies) {
+        return (in, out) -> {
+            var views = in.events("in", View.class, KafkaSource.of(broker.cluster, input)).leftOutAfter(silence).timedBy(View::at, Duration.ZERO);
+            views.keyBy(String.class, View::page).window(Windows.tumbling(Duration.ofSeconds(1))).count("count").to(out.sink("counts"));
+            if (copies) {
+                views.to(out.sink("out"));
+            }
+        };
+    }
+
+    @Test
+    void kafkaBrokerAway() throws Exception {
+        Duration timeout = Duration.ofSeconds(Broker.IS_TRIAL ? 30 : 3);
+        CountDownLatch killed = new CountDownLatch(1);
+        DoomedJob.observe(moment -> {
+            if (moment == Moment.MARKER_WRITTEN && killed.getCount() > 0) {
+                broker.kill();
+                killed.countDown();
+            }
+        });
+        broker.send(input, 0, Jobs.views(0, 100));
+        try (var store = new MemoryCheckpointStore();
+                RunningStream job = StreamJob.of(counting(Duration.ofSeconds(2), true))
+                        .sink("out", DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "" + timeout.toMillis()), output))
+                        .sink("counts", KafkaSink.into(broker.cluster, broker.topic(1)))
+                        .workers(1).exactlyOnce(store, Duration.ofMillis(100)).start()) {
+            Jobs.await(job, () -> killed.getCount() == 0);
+            Instant back = Instant.now().plus(timeout.multipliedBy(7).dividedBy(6));
+            long checkpoint = job.progress().checkpoint();
+            Jobs.await(job, () -> job.progress().checkpoint() > checkpoint + 12);
+            Jobs.awaitExplanation(job, "cannot be read now");
+            Optional<Instant> held = job.progress().eventTime();
+            Jobs.await(job, () -> job.progress().checkpoint() > checkpoint + 20 && Instant.now().isAfter(back));
+            assertEquals(held, job.progress().eventTime());
+            broker.start();
+            broker.send(input, 0, Jobs.views(100, 200));
+            Jobs.await(job, () -> broker.committed(output).size() >= 200);
+            assertEquals(0, job.progress().recoveries());
+        } finally {
+            DoomedJob.observe(_ -> {});
+        }
+        assertSameBag(Jobs.views(0, 200), broker.committed(output), "");
+        report("200 results once each, of " + broker.records(output, "read_uncommitted").size() + " records");
+    }
+
+    /// Partition 0 is busy, 1 is empty, 2 goes silent for a time, and the producer of 3 ends.
+    @Test
+    void kafkaSilentPartitions() throws Exception {
+        broker.send(input, 2, List.of(View.of("early", 2, 0)));
+        broker.send(input, 3, List.of(View.of("early", 3, 0)));
+        try (var producer = broker.cluster.producer(Map.of());
+                RunningStream job = StreamJob.of(counting(Duration.ofSeconds(2), false)).sink("counts", Jobs.into(counts)).workers(2).start()) {
+            Jobs.await(job, () -> job.progress().events() == 2);
+            long silentAt = System.nanoTime();
+            Jobs.await(job, () -> {
+                producer.send(Broker.record(input, 0, View.of("busy", 0, 1000))).get();
+                return !counts.isEmpty();
+            });
+            judge("with 2 s of silence allowed, the first window closed", silentAt, 3);
+            assertEquals(new Count<>("early", Window.of(0, 1000), 2), counts.getFirst());
+            Jobs.await(job, () -> job.progress().explanation().stream().anyMatch(sentence -> sentence.contains("no longer wait")
+                    && sentence.contains("input 'in'") && sentence.contains(input + "-2")));
+            producer.send(Broker.record(input, 2, View.of("last", 2, 2000))).get();
+            long lastAt = System.nanoTime();
+            Jobs.await(job, () -> counts.contains(new Count<>("last", Window.of(2_000_000, 2_001_000), 1)));
+            judge("the window of the last event closed", lastAt, 3);
+        }
+    }
+
+    private static void judge(String what, long since, int secondsMax) {
+        long millis = Duration.ofNanos(System.nanoTime() - since).toMillis();
+        report(what + " after " + millis + " ms");
+        assertTrue(!Broker.IS_TRIAL || millis <= 1000L * secondsMax, what + " after " + millis + " ms");
+    }
+
+    private static void report(String line) {
+        if (Broker.IS_TRIAL) {
+            System.out.println("kafka: " + line);
+        }
+    }
+}
