@@ -51,7 +51,7 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
     }
 
     /// A sink that tells the observer of its moments.
-    static Sink<View> sink(KafkaCluster cluster, String topic) {
+    static TransactionalSink<View> sink(KafkaCluster cluster, String topic) {
         KafkaSink<View> real = KafkaSink.into(cluster.property("interceptor.classes", DoomedJob.class.getName()), topic);
         return new TransactionalSink<>() {
             @Override

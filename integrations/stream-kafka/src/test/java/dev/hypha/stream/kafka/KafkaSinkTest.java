@@ -75,6 +75,25 @@ class KafkaSinkTest extends TransactionalSinkContract {
     }
 
     @Test
+    void aTransactionThatTimesOutBeforeItsCommitIsRepeated() throws Exception {
+        DoomedJob.observe(moment -> {
+            if (moment == DoomedJob.Moment.MARKER_WRITTEN) {
+                visible(); // waits until the broker has aborted the transaction
+            }
+        });
+        try (var lane = DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "500"), topic).openTransactions(context(0))) {
+            assertContains("transaction.timeout.ms", assertThrows(IOException.class, () -> lane.publish(1, Jobs.views(0, 9))));
+        } finally {
+            DoomedJob.observe(_ -> {});
+        }
+        try (var lane = sink().openTransactions(context(0))) {
+            assertEquals(0, lane.published());
+            lane.publish(1, Jobs.views(0, 9));
+        }
+        assertEquals(9, visible().size());
+    }
+
+    @Test
     void aMistypedTopicIsNotCreated() throws Exception {
         topic = "mistyped";
         assertContains("does not exist", assertThrows(IOException.class, () -> sink().open(context(0))));
