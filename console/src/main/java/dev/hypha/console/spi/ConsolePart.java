@@ -21,6 +21,14 @@ public interface ConsolePart extends AutoCloseable {
         return Optional.empty();
     }
 
+    /// A kind of job on the screen *Jobs*, which the console has if any part has a kind. `docs/console.md` lists what
+    /// its script exports. Called once.
+    ///
+    /// @return empty if the part has none
+    default Optional<Page> jobKind() {
+        return Optional.empty();
+    }
+
     /// What needs attention, for the screen *Now*. Every open browser asks each second, so this must not wait for
     /// the cluster.
     ///

@@ -73,11 +73,11 @@ function Frame({ session, at }) {
         ${token.get() && html`<button onClick=${() => token.set("")}>Sign out</button>`}
       </span>
     </header>
-    <main tabindex="-1"><${Screen} key=${at.place} page=${page} at=${at} /></main>`;
+    <main tabindex="-1"><${Screen} key=${at.place} page=${page} at=${at} session=${session} /></main>`;
 }
 
 /** Shows a screen, after loading its script if it belongs to a library. */
-function Screen({ page, at }) {
+function Screen({ page, at, session }) {
   const [crash] = useErrorBoundary(reportError);
   const [{ default: View, error }, setModule] = useState({ default: page?.View });
   useEffect(() => {
@@ -85,7 +85,7 @@ function Screen({ page, at }) {
   }, []);
   if (!page) return html`<h1>Not found</h1><${Empty} title="There is no such screen">Begin at <a href="#/">Now</a>.<//>`;
   if (crash || error) return html`<${Notice} tone="bad">This screen failed (${String(crash ?? error)}). Reload the page.<//>`;
-  return View && html`<${View} path=${at.path} query=${at.query} />`;
+  return View && html`<${View} path=${at.path} query=${at.query} session=${session} />`;
 }
 
 function shortcut(event, pages) {

@@ -7,7 +7,9 @@ import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.Page;
 import dev.hypha.console.spi.Route;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The console's own routes, together with the parts of libraries.
 public final class AllParts implements ConsolePart {
@@ -18,8 +20,9 @@ public final class AllParts implements ConsolePart {
     private final ClusterWatch watch;
     private final List<ConsolePart> libraries = new ArrayList<>();
     private final List<Page> pages = new ArrayList<>();
+    private final List<Page> jobKinds = new ArrayList<>();
 
-    record Session(String cluster, String user, List<PageLink> pages) {}
+    record Session(String cluster, String user, List<PageLink> pages, List<PageLink> jobKinds) {}
 
     record PageLink(String name, String title) {}
 
@@ -35,6 +38,11 @@ public final class AllParts implements ConsolePart {
         try {
             providers.forEach(provider -> all.libraries.add(provider.open(runtime, all.events)));
             all.libraries.add(new CoordinationPart(runtime));
+            all.libraries.forEach(part -> part.jobKind().ifPresent(all.jobKinds::add));
+            all.jobKinds.sort(Comparator.comparing(Page::name));
+            if (!all.jobKinds.isEmpty()) {
+                all.pages.add(Page.of("jobs", "Jobs", AllParts.class));
+            }
             all.libraries.forEach(part -> part.page().ifPresent(all.pages::add));
             return all;
         } catch (RuntimeException e) {
@@ -43,9 +51,9 @@ public final class AllParts implements ConsolePart {
         }
     }
 
-    /// The screens of libraries.
+    /// The screens of libraries, and their kinds of job.
     public List<Page> pages() {
-        return pages;
+        return Stream.concat(pages.stream(), jobKinds.stream()).toList();
     }
 
     @Override
@@ -65,12 +73,13 @@ public final class AllParts implements ConsolePart {
     }
 
     private Session session(ApiRequest request) {
-        return new Session(
-                runtime.cluster(),
-                request.user().identity().uri(),
-                pages.stream()
-                        .map(page -> new PageLink(page.name(), page.title()))
-                        .toList());
+        return new Session(runtime.cluster(), request.user().identity().uri(), links(pages), links(jobKinds));
+    }
+
+    private static List<PageLink> links(List<Page> pages) {
+        return pages.stream()
+                .map(page -> new PageLink(page.name(), page.title()))
+                .toList();
     }
 
     @Override

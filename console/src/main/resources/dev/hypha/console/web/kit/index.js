@@ -6,3 +6,5 @@ export * from "./html.js";
 export * from "./controls.js";
 export * from "./parts.js";
 export * from "./plot.js";
+export * from "./flow.js";
+export * from "./jobs.js";

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Adds the routes below `/jobs` and the screen *Jobs* to a console.
+/// Adds the routes below `/jobs` to a console, and graph jobs to its screen *Jobs*.
 public final class GraphConsole implements ConsolePart.Provider {
     /// Called by the `ServiceLoader`.
     public GraphConsole() {}
@@ -23,8 +23,8 @@ public final class GraphConsole implements ConsolePart.Provider {
 
     private record Part(JobWatch watch, List<Route> routes) implements ConsolePart {
         @Override
-        public Optional<Page> page() {
-            return Optional.of(Page.of("jobs", "Jobs", GraphConsole.class));
+        public Optional<Page> jobKind() {
+            return Optional.of(Page.of("graphs", "graph", GraphConsole.class));
         }
 
         @Override

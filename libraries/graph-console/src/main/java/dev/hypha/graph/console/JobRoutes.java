@@ -89,7 +89,7 @@ final class JobRoutes {
                 reading(
                         "/explain",
                         "Says whether a job moves, and what a crash would cost.",
-                        JobDiagnosis.JobExplanation.class,
+                        JobExplanation.class,
                         JobDiagnosis::explain),
                 reading("/logs", "Returns the log of a job.", JobLogs.class, job -> new JobLogs(job.log())),
                 reading(
