@@ -31,7 +31,6 @@
       <groupId>dev.hypha</groupId>
       <artifactId>graph-console</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>

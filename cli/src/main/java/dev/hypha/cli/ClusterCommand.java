@@ -4,7 +4,6 @@ import dev.hypha.NodeId;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
-import dev.hypha.graph.GraphFunctionsCatalogue;
 import dev.hypha.transport.TransportException;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -41,7 +40,7 @@ abstract class ClusterCommand extends Subcommand {
     /// Connects for a few requests.
     ClusterRuntime connect(ClientOptions options) {
         LogSetup.quiet();
-        return options.connectBriefly(new GraphFunctionsCatalogue());
+        return options.connectBriefly();
     }
 
     /// The message about a node that cannot be called.

@@ -1,20 +1,19 @@
 package dev.hypha.cli;
 
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.SubmittedJob;
+import dev.hypha.stream.SubmittedStream;
 import java.time.Duration;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The `job logs` command: shows the log of a graph job.
+/// The `job logs` command: shows the log of a job.
 @Command(
         name = "logs",
-        description = "Shows the log of a graph job: drivers, executions, lost workers, checkpoints that failed.",
+        description = "Shows the log of a job: drivers, executions, lost workers, checkpoints that failed.",
         footer = {"", "Exit code 0: shown; 1: there is no such job, or no node could be reached; 2: wrong usage."})
-final class JobLogsCommand extends ClusterCommand {
+final class JobLogsCommand extends JobCommand {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Parameters(paramLabel = "JOB", description = "The job's id, or its name.")
@@ -31,19 +30,40 @@ final class JobLogsCommand extends ClusterCommand {
 
     @Override
     int run(ClusterRuntime runtime) throws InterruptedException {
-        SubmittedJob found = GraphCluster.find(runtime, job);
+        JobTarget found = JobTarget.find(runtime, job);
         long next = 0;
         while (true) {
-            boolean ended = !follow || found.status().state().isEnd();
-            SubmittedJob.Log log = found.log(next);
-            List<String> lines = log.lines();
-            lines.forEach(out()::println);
+            boolean ended = !follow || hasEnded(found);
+            next = print(found, next);
             out().flush();
             if (ended) {
                 return OK;
             }
-            next = log.next();
             Thread.sleep(PAUSE);
         }
+    }
+
+    private static boolean hasEnded(JobTarget found) throws InterruptedException {
+        return switch (found) {
+            case JobTarget.OfGraph(SubmittedJob graph) -> graph.status().state().isEnd();
+            case JobTarget.OfStream(SubmittedStream stream) ->
+                stream.status().state().isEnd();
+        };
+    }
+
+    /// Prints the log from a line on, and returns the number of the next line.
+    private long print(JobTarget found, long from) throws InterruptedException {
+        return switch (found) {
+            case JobTarget.OfGraph(SubmittedJob graph) -> {
+                SubmittedJob.Log log = graph.log(from);
+                log.lines().forEach(out()::println);
+                yield log.next();
+            }
+            case JobTarget.OfStream(SubmittedStream stream) -> {
+                SubmittedStream.Log log = stream.log(from);
+                log.lines().stream().map(DisplayText::line).forEach(out()::println);
+                yield log.next();
+            }
+        };
     }
 }

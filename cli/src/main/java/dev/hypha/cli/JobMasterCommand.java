@@ -2,16 +2,20 @@ package dev.hypha.cli;
 
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.graph.GraphCluster;
+import dev.hypha.graph.GraphException;
 import dev.hypha.graph.MasterSettings;
+import dev.hypha.stream.StreamCluster;
+import dev.hypha.stream.StreamException;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The `job master` command: starts a master of graph jobs on a node, if there is none.
+/// The `job master` command: starts the masters of graph jobs and of streams, unless they run.
 @Command(
         name = "master",
-        description = "Starts a master of graph jobs on one of the nodes, if there is none. If its node is lost,"
-                + " another node starts one that continues.",
+        description = "Starts the masters of graph jobs and of streams, unless they run. If the node of a master is"
+                + " lost, another node starts one that continues.",
         footer = {
             "",
             "Exit code 0: such a master answers; 1: none does, one leads that has another store, its store cannot be opened,"
@@ -19,7 +23,7 @@ import picocli.CommandLine.Option;
             "",
             "  hypha job master --peer tcp://127.0.0.1:7101 --store file --option path=/data/hypha"
         })
-final class JobMasterCommand extends ClusterCommand {
+final class JobMasterCommand extends JobCommand {
     @Option(
             names = "--store",
             paramLabel = "NAME",
@@ -40,7 +44,26 @@ final class JobMasterCommand extends ClusterCommand {
 
     @Override
     int run(ClusterRuntime runtime) throws InterruptedException {
-        GraphCluster.startMaster(runtime, new MasterSettings(store, options));
+        MasterSettings settings = new MasterSettings(store, options);
+        Optional<GraphException> withoutGraphs = Optional.empty();
+        try {
+            GraphCluster.startMaster(runtime, settings);
+        } catch (GraphException e) {
+            withoutGraphs = Optional.of(e);
+            if (!JobKinds.isUnavailable(e)) {
+                throw e;
+            }
+        }
+        try {
+            StreamCluster.startMaster(runtime, settings.store(), settings.options());
+        } catch (StreamException e) {
+            if (!JobKinds.isUnavailable(e)) {
+                throw e;
+            }
+            if (withoutGraphs.isPresent()) {
+                throw withoutGraphs.get();
+            }
+        }
         return OK;
     }
 }

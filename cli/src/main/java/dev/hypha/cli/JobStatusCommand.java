@@ -1,25 +1,26 @@
 package dev.hypha.cli;
 
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.SubmittedJob;
+import dev.hypha.stream.StreamStatus;
+import dev.hypha.stream.SubmittedStream;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// The `job status` command: shows the progress of one graph job, and its workers.
+/// The `job status` command: shows the progress of one job, and its workers.
 @Command(
         name = "status",
-        description = "Shows the progress of a graph job, and the nodes that run its workers.",
+        description = "Shows the progress of a job, and the nodes that run its workers.",
         footer = {
             "",
             "Exit code 0: the job has succeeded or not ended; 1: it failed or was cancelled, or there is no such job;"
                     + " 2: wrong usage."
         })
-final class JobStatusCommand extends ClusterCommand {
+final class JobStatusCommand extends JobCommand {
     @Mixin
     private OutputFormat output = new OutputFormat();
 
@@ -32,7 +33,32 @@ final class JobStatusCommand extends ClusterCommand {
 
     @Override
     int run(ClusterRuntime runtime) throws InterruptedException {
-        SubmittedJob found = GraphCluster.find(runtime, job);
+        return switch (JobTarget.find(runtime, job)) {
+            case JobTarget.OfGraph(SubmittedJob graph) -> show(graph);
+            case JobTarget.OfStream(SubmittedStream stream) -> show(stream.status());
+        };
+    }
+
+    private int show(StreamStatus status) {
+        if (output.isJson()) {
+            OutputFormat.print(out(), JobStreamTree.of(status));
+        } else {
+            line("job", status.id());
+            line("state", DisplayText.lower(status.state()));
+            line("progress", JobStreamText.line(status));
+            line("submitted", status.submitted().toString());
+            line(
+                    "driver",
+                    status.attempt()
+                            + status.driver().map(node -> " on " + node).orElse(""));
+            line("workers", String.join(", ", status.workers()));
+            line("delivery", status.delivery().word());
+            JobStreamText.printSteps(out(), status.progress().steps());
+        }
+        return status.state().isEnd() && status.state() != StreamStatus.State.DONE ? NOT_WELL : OK;
+    }
+
+    private int show(SubmittedJob found) throws InterruptedException {
         JobStatus status = found.status();
         if (output.isJson()) {
             OutputFormat.print(out(), JobTree.of(status));

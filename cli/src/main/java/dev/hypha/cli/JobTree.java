@@ -16,6 +16,7 @@ final class JobTree {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", job.id());
         tree.put("name", job.name());
+        tree.put("kind", "graph");
         tree.put("state", job.state().name().toLowerCase(Locale.ROOT));
         tree.put("submitted", job.submitted().toString());
         JobStatus.News news = job.news();

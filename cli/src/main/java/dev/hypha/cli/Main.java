@@ -5,6 +5,7 @@ import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobWish;
 import dev.hypha.rollout.RolloutException;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.stream.StreamException;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,6 +77,10 @@ public final class Main {
                 command.getErr().println("hypha: " + failure.getMessage());
                 return FAILED;
             }
+            if (failure instanceof StreamException refusal) { // it may quote events
+                command.getErr().println("hypha: " + DisplayText.line(refusal.getMessage()));
+                return FAILED;
+            }
             throw failure;
         });
     }
@@ -116,12 +121,14 @@ public final class Main {
                 .add("submit", _ -> new JobSubmitCommand(surroundings))
                 .add("ls", _ -> new JobListCommand(surroundings))
                 .add("status", _ -> new JobStatusCommand(surroundings))
+                .add("explain", _ -> new JobExplainCommand(surroundings))
                 .add("logs", _ -> new JobLogsCommand(surroundings))
                 .add("workers", _ -> new JobWorkersCommand(surroundings))
                 .add("master", _ -> new JobMasterCommand(surroundings))
                 .add("pause", _ -> wish(surroundings, JobWish.PAUSE))
                 .add("resume", _ -> wish(surroundings, JobWish.RESUME))
                 .add("cancel", _ -> wish(surroundings, JobWish.CANCEL))
+                .add("savepoint", _ -> new JobSavepointCommand(surroundings))
                 .below(new CommandLine(new Job()));
     }
 
@@ -154,7 +161,7 @@ public final class Main {
     @Command(name = "cert", description = "Manages a node's or a client's own certificate.")
     private static final class Certificate extends Help {}
 
-    @Command(name = "job", description = "Runs and manages graph jobs on a cluster.")
+    @Command(name = "job", description = "Runs and manages graph jobs and streams on a cluster.")
     private static final class Job extends Help {}
 
     @Command(name = "task", description = "Shows and cancels the tasks that run or wait on the nodes of a cluster.")
@@ -170,7 +177,8 @@ public final class Main {
     private static final class PolicyGroup extends Help {}
 
     private static CommandLine wish(Surroundings surroundings, JobWish wish) {
-        CommandLine made = new CommandLine(new JobWishCommand(surroundings, wish));
+        CommandLine made = new CommandLine(
+                wish == JobWish.RESUME ? new JobResumeCommand(surroundings) : new JobWishCommand(surroundings, wish));
         made.getCommandSpec().usageMessage().description(JobWishCommand.description(wish));
         return made;
     }
