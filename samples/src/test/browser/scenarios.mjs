@@ -54,6 +54,39 @@ const scenarios = {
     await see("2 rolled back");
   },
 
+  async stream(job) {
+    await page.goto(address.href);
+    await open("Jobs");
+    await page.getByLabel("Job file").fill(job.replace("program: shop-traffic", "program: <b>shop</b>"));
+    await press("Submit");
+    await see("was '<b>shop</b>'");
+    await page.getByLabel("Job file").fill(job);
+    await press("Submit");
+    const graph = page.getByRole("img", { name: "Graph of the steps" });
+    const table = page.getByRole("table", { name: "Steps" });
+    for (const text of [/^due \d/, /^[1-9][\d,.]*\/s$/]) await graph.getByText(text).first().waitFor();
+    await table.getByText("has only reached").first().waitFor();
+    const places = await graph.locator("g").evaluateAll((boxes) => boxes.map((it) => it.getAttribute("transform")));
+    assert.equal(new Set(places).size, await table.locator("tbody tr").count());
+    await inspect(page, "stream");
+    await press("Pause");
+    await see("The job is paused");
+    await page.getByLabel("Name for a copy").fill("before-upgrade ");
+    await press("Save");
+    await page.emulateMedia({ colorScheme: "dark" });
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "stream-phone");
+    await press("Delete before-upgrade");
+    await see("has no savepoints");
+    await open("Now");
+    await link("The job shop-traffic is paused").click();
+    await press("Resume");
+    await open("Jobs");
+    await page.getByRole("row").filter({ hasText: "running" }).getByRole("link", { name: "shop-traffic" }).click();
+    await press("Cancel");
+    await see("The job was stopped");
+  },
+
   async stuck() {
     const path = [link("Shop.checkout is slow"), link("order-1"), link("Deepest running child: Shop.reserve")];
     await page.goto(address.href);

@@ -30,7 +30,7 @@ public final class Dev implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "The console's port (default 7100, or any free one).")
     private Optional<Integer> port = Optional.empty();
 
-    @Option(names = "--no-load", description = "Start no tasks.")
+    @Option(names = "--no-load", description = "Start no tasks and no stream.")
     private boolean noLoad;
 
     private Dev() {}
@@ -84,7 +84,7 @@ public final class Dev implements Callable<Integer> {
         if (noLoad) {
             new CountDownLatch(1).await();
         } else {
-            ShopLoad.run(runtime);
+            ShopLoad.run(runtime, cluster.folder());
         }
     }
 

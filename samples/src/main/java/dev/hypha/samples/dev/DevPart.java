@@ -24,7 +24,8 @@ record DevPart(DevCluster cluster, ClusterRuntime runtime) implements ConsolePar
             """;
 
     /// @param job a job file that runs long enough to kill one of its workers
-    record DevState(String cluster, List<DevWorker> workers, String job) {}
+    /// @param stream the job file of a slow stream
+    record DevState(String cluster, List<DevWorker> workers, String job, String stream) {}
 
     record DevWorker(String name, long pid, boolean alive, Optional<String> endpoint) {}
 
@@ -64,7 +65,8 @@ record DevPart(DevCluster cluster, ClusterRuntime runtime) implements ConsolePar
                 DevCluster.NAME,
                 workers,
                 JOB.replace("WORKERS", Integer.toString(workers.size()))
-                        .replace("FOLDER", cluster.folder().toString().replace("'", "''")));
+                        .replace("FOLDER", cluster.folder().toString().replace("'", "''")),
+                ShopLoad.stream(cluster.folder()));
     }
 
     private DevWorker worker(WorkerProcess process) {

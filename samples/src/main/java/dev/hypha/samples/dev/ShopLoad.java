@@ -2,16 +2,40 @@ package dev.hypha.samples.dev;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.RetryPolicy;
+import dev.hypha.stream.StreamCluster;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.StreamSpec;
+import java.nio.file.Path;
 
-/// Spawns a few calls of the [Shop] each second.
+/// Spawns a few calls of the [Shop] each second, and runs a slow stream.
 final class ShopLoad {
     private static final int SHELVES = 20;
     private static final int ORDERS_PER_INVENTORY = 40;
 
+    private static final String STREAM = """
+            name: shop-traffic
+            program: shop-traffic
+            checkpoint: {every: 10s, store: file, path: 'FOLDER'}
+            """;
+
     private ShopLoad() {}
 
+    /// The job file of the stream, with its checkpoints in a folder.
+    static String stream(Path folder) {
+        return STREAM.replace("FOLDER", folder.toString().replace("'", "''"));
+    }
+
+    private static void startStream(DistributedRuntime runtime, Path folder) {
+        try {
+            StreamCluster.submit(runtime, StreamSpec.parse(stream(folder)));
+        } catch (StreamException | InterruptedException e) {
+            System.err.println("hypha: the stream shop-traffic has not started: " + e.getMessage());
+        }
+    }
+
     /// Runs until the thread is interrupted.
-    static void run(DistributedRuntime runtime) throws InterruptedException {
+    static void run(DistributedRuntime runtime, Path folder) throws InterruptedException {
+        Thread.startVirtualThread(() -> startStream(runtime, folder));
         for (int order = 1; ; order++) {
             runtime.spawn(Shop.forOrder(order, ShopCalls.checkout(order)));
             if (order % ORDERS_PER_INVENTORY == 2) {

@@ -108,6 +108,12 @@ class BrowserTest {
     }
 
     @Test
+    @Order(4)
+    void aStreamIsSubmittedDrawnPausedAndSaved() throws Exception {
+        run("stream", curl.get("/dev").get("stream").asText());
+    }
+
+    @Test
     void allScreensWorkBehindAProxyInBothColoursAndOnAPhone() throws Exception {
         spawnShop();
         Coordination coordination = Coordination.of(client);

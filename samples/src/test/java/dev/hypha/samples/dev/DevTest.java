@@ -33,6 +33,7 @@ class DevTest {
                         "/jobs",
                         "--data-binary",
                         curl.get("/dev").get("job").asText().replace("scale: 17", "scale: 8"));
+                curl.await("/streams?name=shop-traffic", it -> it.get("total").asInt() == 1);
                 workers.addAll(own);
             }
             assertEquals(2, files(temporary).size());

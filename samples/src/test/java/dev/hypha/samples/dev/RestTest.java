@@ -84,6 +84,7 @@ class RestTest {
         exampleOfTheManual();
         tasks();
         jobs();
+        streams();
         curl.await("/coordination", it -> it.at("/groups/0/leader").asText().equals("worker-1"));
         assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
         plans();
@@ -198,6 +199,39 @@ class RestTest {
                 curl.await(brief, it -> it.hasNonNull("result"))
                         .at("/progress/superstep")
                         .asInt());
+    }
+
+    private static void streams() throws Exception {
+        String file = curl.get("/dev").get("stream").asText();
+        curl.expect(404, "GET", "/streams/shop-traffic");
+        assertEquals(
+                "stream",
+                curl.post("/job-kind", "--data-binary", file).get("kind").asText());
+        String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
+        String job = "/streams/" + curl.post("/streams", keyed).get("id").asText();
+        assertEquals(job, "/streams/" + curl.post("/streams", keyed).get("id").asText());
+        curl.expect(409, "POST", "/streams", "--data-binary", file);
+
+        curl.await(job, it -> it.at("/progress/events").asLong() > 0);
+        curl.post("/streams/shop-traffic/pause");
+        JsonNode paused =
+                curl.await(job, it -> it.at("/progress/phase").asText().equals("paused"));
+        assertEquals(
+                paused.at("/progress/checkpoint"),
+                curl.post(job + "/savepoints", "-d", "{\"name\": \"kept\"}").get("checkpoint"));
+        assertEquals("kept", curl.get(job + "/savepoints").at("/savepoints/0").asText());
+        assertTrue(curl.post(job + "/savepoints/kept/delete").get("savepoints").isEmpty());
+        assertEquals(
+                "fits",
+                curl.post("/stream-check", "--data-binary", file)
+                        .at("/states/0/verdict")
+                        .asText());
+        assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
+        curl.post(job + "/resume", "-d", "{\"workers\": 2}");
+        curl.await(job, it -> it.get("workers").size() == 2);
+        curl.post(job + "/cancel");
+        curl.await("/streams?state=cancelled&name=SHOP", it -> it.get("total").asInt() == 1);
+        curl.expect(409, "POST", job + "/pause");
     }
 
     private static void plans() throws Exception {
