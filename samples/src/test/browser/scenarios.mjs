@@ -73,6 +73,7 @@ const scenarios = {
     await see("The job is paused");
     await page.getByLabel("Name for a copy").fill("before-upgrade ");
     await press("Save");
+    await page.getByRole("table", { name: "Savepoints" }).waitFor();
     await page.emulateMedia({ colorScheme: "dark" });
     await page.setViewportSize({ width: 375, height: 800 });
     await inspect(page, "stream-phone");

@@ -108,7 +108,7 @@ class BrowserTest {
     }
 
     @Test
-    @Order(4)
+    @Order(Integer.MAX_VALUE - 1) // its master leaves a task on each node, which other tests would count
     void aStreamIsSubmittedDrawnPausedAndSaved() throws Exception {
         run("stream", curl.get("/dev").get("stream").asText());
     }

@@ -36,7 +36,7 @@ export default function Stream({ url }) {
     <${Notice}>${stale}<//>
     <${Loaded} from=${status}>${(job) => html`
       <${Summary} url=${url} job=${job} />
-      ${job.progress.steps.length > 0 && html`<${Steps} steps=${job.progress.steps} running=${job.progress.phase === "running"} />`}
+      ${job.progress.steps.length > 0 && html`<${Steps} progress=${job.progress} />`}
       <${Savepoints} url="${url}/savepoints" />
       <${Log} url="${url}/logs" />`}
     <//>`;
@@ -48,7 +48,8 @@ function Summary({ url, job }) {
     ${job.explanation.map((sentence, i) => html`<p class=${i ? "" : "lead"}>${sentence}</p>`)}
     <${Facts} of=${{
       Progress: cells(job)[0],
-      Results: `${count(progress.published)}, ${job.delivery.replaceAll("-", " ")}`,
+      Results: count(progress.published),
+      Delivery: job.delivery,
       "Event time": progress.eventTime && eventTime(progress.eventTime),
       "Last checkpoint": checkpoint(job),
       Recoveries: recoveries(job),
@@ -61,14 +62,21 @@ function Summary({ url, job }) {
   </section>`;
 }
 
-function Steps({ steps, running }) {
+/** The time of day, or the date if event time has not reached that day yet. */
+function due(instant, now) {
+  const [day, time] = eventTime(instant).split(" ");
+  return now?.startsWith(day) ? `due ${time} UTC` : `due ${day}`;
+}
+
+function Steps({ progress: { steps, phase, eventTime: now } }) {
+  const running = phase === "running";
   const aside = (step) => step.aside > 0 && `${count(step.aside)} ${step.kind === "input" ? "broken" : "late"}`;
   const box = (step) => ({
     title: step.name || step.kind,
     lines: [
       [step.name && step.kind, aside(step)].filter(Boolean).join(", "),
       running ? perSecond(step.rate) : `${count(step.in)} in all`,
-      step.nextDue && `due ${eventTime(step.nextDue).replace(/^\S+ /, "")}`,
+      step.nextDue && due(step.nextDue, now),
     ],
     hint: `${step.kind} ${step.name}${step.heldBy ? `: ${step.heldBy}` : ""}`,
     tone: step.aside > 0 ? "warn" : step.nextDue ? "good" : "plain",
