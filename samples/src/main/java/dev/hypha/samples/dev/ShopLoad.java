@@ -11,6 +11,7 @@ import java.nio.file.Path;
 final class ShopLoad {
     private static final int SHELVES = 20;
     private static final int ORDERS_PER_INVENTORY = 40;
+    private static final int STREAM_ATTEMPTS = 3;
 
     private static final String STREAM = """
             name: shop-traffic
@@ -25,11 +26,17 @@ final class ShopLoad {
         return STREAM.replace("FOLDER", folder.toString().replace("'", "''"));
     }
 
+    /// Tries several times, because workers that have just started on a busy machine may answer too late.
     private static void startStream(DistributedRuntime runtime, Path folder) {
-        try {
-            StreamCluster.submit(runtime, StreamSpec.parse(stream(folder)));
-        } catch (StreamException | InterruptedException e) {
-            System.err.println("hypha: the stream shop-traffic has not started: " + e.getMessage());
+        for (int attempt = 0; attempt < STREAM_ATTEMPTS; attempt++) {
+            try {
+                StreamCluster.submit(runtime, StreamSpec.parse(stream(folder)), DevCluster.NAME);
+                return;
+            } catch (StreamException e) {
+                System.err.println("hypha: the stream shop-traffic has not started: " + e.getMessage());
+            } catch (InterruptedException e) {
+                return;
+            }
         }
     }
 
