@@ -108,6 +108,12 @@ class BrowserTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 1) // its master leaves a task on each node, which other tests would count
+    void aStreamIsSubmittedDrawnPausedAndSaved() throws Exception {
+        run("stream", curl.get("/dev").get("stream").asText());
+    }
+
+    @Test
     void allScreensWorkBehindAProxyInBothColoursAndOnAPhone() throws Exception {
         spawnShop();
         Coordination coordination = Coordination.of(client);
