@@ -19,7 +19,8 @@ record Marker(Connection connection, String table, String lane) {
                 if (missing.next()) {
                     // IF NOT EXISTS alone fails when two workers create the table at the same time.
                     create.execute("SELECT pg_advisory_xact_lock(hashtext('hypha_stream_markers'))");
-                    create.execute("CREATE TABLE IF NOT EXISTS " + table + " (lane text PRIMARY KEY, number bigint NOT NULL)");
+                    create.execute(
+                            "CREATE TABLE IF NOT EXISTS " + table + " (lane text PRIMARY KEY, number bigint NOT NULL)");
                 }
             }
         }
@@ -34,8 +35,8 @@ record Marker(Connection connection, String table, String lane) {
         }
     }
 
-    /// Raises the marker, and returns whether it was lower. The row's lock makes this wait for the outcome of any other
-    /// transaction of the lane, also for one whose client is gone.
+    /// Raises the marker, and returns whether it was lower. The row's lock makes this wait for the outcome of any
+    /// other transaction of the lane, also for one whose client is gone.
     boolean raise(long number) throws SQLException {
         try (PreparedStatement raise = connection.prepareStatement("INSERT INTO " + table
                 + " AS marker (lane, number) VALUES (?, ?) ON CONFLICT (lane)"

@@ -12,8 +12,12 @@ final class Names {
 
     /// The candidate with exactly this name, or else the only one with a similar name.
     static <T> Optional<T> find(Collection<T> candidates, Function<T, String> name, String wanted) {
-        List<T> similar = candidates.stream().filter(each -> bare(name.apply(each)).equals(bare(wanted))).toList();
-        return similar.stream().filter(each -> similar.size() == 1 || name.apply(each).equals(wanted)).findFirst();
+        List<T> similar = candidates.stream()
+                .filter(each -> bare(name.apply(each)).equals(bare(wanted)))
+                .toList();
+        return similar.stream()
+                .filter(each -> similar.size() == 1 || name.apply(each).equals(wanted))
+                .findFirst();
     }
 
     private static String bare(String name) {

@@ -33,8 +33,8 @@ public final class PostgresDatabase {
         this.timeout = timeout;
     }
 
-    /// The database at `jdbc:postgresql://host:port/database`. Beyond loopback, `sslmode` is `verify-full` unless the
-    /// URL sets it.
+    /// The database at `jdbc:postgresql://host:port/database`. Beyond loopback, `sslmode` is `verify-full` unless
+    /// the URL sets it.
     ///
     /// @throws IllegalArgumentException if the URL has another form, a user or a password
     public static PostgresDatabase at(String url) {
@@ -44,7 +44,8 @@ public final class PostgresDatabase {
         }
         String jdbc = url.replaceFirst("^postgres(ql)?://", "jdbc:postgresql://");
         if (Driver.parseURL(jdbc, null) == null) {
-            throw new IllegalArgumentException("the url must be jdbc:postgresql://host:port/database, was '" + url + "'");
+            throw new IllegalArgumentException(
+                    "the url must be jdbc:postgresql://host:port/database, was '" + url + "'");
         }
         return new PostgresDatabase(jdbc, Map.of(), TIMEOUT);
     }
@@ -108,7 +109,8 @@ public final class PostgresDatabase {
         try {
             return new StoreOptions("postgresql", login).password();
         } catch (CheckpointException e) {
-            throw SqlFailures.fatal(String.valueOf(e.getMessage()).replaceFirst("^.*?(the option \\S+ of the) checkpoint store", "$1 sink")
+            throw SqlFailures.fatal(String.valueOf(e.getMessage())
+                            .replaceFirst("^.*?(the option \\S+ of the) checkpoint store", "$1 sink")
                     + "; provide it on every node");
         }
     }

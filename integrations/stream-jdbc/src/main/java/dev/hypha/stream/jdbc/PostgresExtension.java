@@ -24,9 +24,11 @@ public final class PostgresExtension implements StreamExtension {
                 .passwordFile(Path.of(options.text(StoreOptions.PASSWORD_FILE, "")))
                 .passwordVariable(options.text(StoreOptions.PASSWORD_VARIABLE, ""))
                 .timeout(options.duration("timeout", PostgresDatabase.TIMEOUT));
-        PostgresSink<?> sink = PostgresSink.into(database, options.text("table")).upsertBy(options.texts("key").toArray(String[]::new));
+        PostgresSink<?> sink = PostgresSink.into(database, options.text("table"))
+                .upsertBy(options.texts("key").toArray(String[]::new));
         for (Map.Entry<String, Object> column : options.map("columns").entrySet()) {
-            sink = sink.column(column.getKey(), String.valueOf(column.getValue()).strip());
+            sink = sink.column(
+                    column.getKey(), String.valueOf(column.getValue()).strip());
         }
         return sink;
     }

@@ -25,7 +25,8 @@ public final class PostgresSink<T> implements TransactionalSink<T> {
         return new PostgresSink<>(new Target(database, table, Map.of(), List.of()));
     }
 
-    /// Fills a column from a field, such as `window.start`. The sink then writes only the columns that are given so.
+    /// Fills a column from a field, such as `window.start`. The sink then writes only the columns that are given
+    /// so.
     public PostgresSink<T> column(String name, String field) {
         Map<String, String> columns = new LinkedHashMap<>(target.columns());
         columns.put(name, field);

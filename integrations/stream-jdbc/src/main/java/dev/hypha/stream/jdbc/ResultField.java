@@ -25,8 +25,10 @@ import java.util.stream.Stream;
 /// @param type its type, without an `Optional` around it
 record ResultField(String path, JsonPointer pointer, JavaType type) {
     /// Keeps all digits of numbers.
-    static final JsonMapper JSON = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+    static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
 
     ResultField {
         type = type.hasRawClass(Optional.class) ? type.containedTypeOrUnknown(0) : type;
@@ -39,7 +41,8 @@ record ResultField(String path, JsonPointer pointer, JavaType type) {
     }
 
     static ResultField named(DataType<?> result, String path) {
-        List<ResultField> all = of(result).stream().flatMap(ResultField::withParts).toList();
+        List<ResultField> all =
+                of(result).stream().flatMap(ResultField::withParts).toList();
         return Names.find(all, ResultField::path, path)
                 .orElseThrow(() -> new IllegalArgumentException("the results have no field '" + path + "'; use one of "
                         + all.stream().map(ResultField::path).toList()));
@@ -60,8 +63,10 @@ record ResultField(String path, JsonPointer pointer, JavaType type) {
         }
         return description.findProperties().stream()
                 .filter(BeanPropertyDefinition::hasConstructorParameter)
-                .map(part -> new ResultField((pointer.matches() ? "" : path + ".") + part.getName(),
-                        pointer.appendProperty(part.getName()), part.getPrimaryType()))
+                .map(part -> new ResultField(
+                        (pointer.matches() ? "" : path + ".") + part.getName(),
+                        pointer.appendProperty(part.getName()),
+                        part.getPrimaryType()))
                 .toList();
     }
 
@@ -71,7 +76,8 @@ record ResultField(String path, JsonPointer pointer, JavaType type) {
         if (value.isMissingNode() || value.isNull()) {
             return NullNode.getInstance();
         } else if (type.hasRawClass(byte[].class) && columnType.equals("bytea")) {
-            return TextNode.valueOf("\\x" + HexFormat.of().formatHex(Base64.getDecoder().decode(value.asText())));
+            return TextNode.valueOf(
+                    "\\x" + HexFormat.of().formatHex(Base64.getDecoder().decode(value.asText())));
         } else if (type.hasRawClass(YearMonth.class) && columnType.equals("date")) {
             return TextNode.valueOf(value.asText() + "-01");
         } else if (type.hasRawClass(Duration.class) && value.isNumber()) {

@@ -32,7 +32,8 @@ final class RowMapping<T> {
 
     private void match(ResultField field) {
         String name = field.path().replace('.', '_');
-        if (field.parts().isEmpty() || Names.find(table.columns(), Table.Column::name, name).isPresent()) {
+        if (field.parts().isEmpty()
+                || Names.find(table.columns(), Table.Column::name, name).isPresent()) {
             assign(column(name), field);
         } else {
             field.parts().forEach(this::match);
@@ -57,25 +58,31 @@ final class RowMapping<T> {
     String statement() {
         String names = list(fields.keySet(), "%s");
         String insert = "INSERT INTO " + table.schema() + "." + table.name() + " (" + names + ") SELECT ";
-        String rows = names + " FROM ROWS FROM (json_to_recordset(?::json) AS (" + list(fields.keySet(), "%s %s") + "))";
+        String rows =
+                names + " FROM ROWS FROM (json_to_recordset(?::json) AS (" + list(fields.keySet(), "%s %s") + "))";
         if (target.key().isEmpty()) {
             return insert + rows;
         }
         List<Table.Column> key = target.key().stream().map(this::column).toList();
         if (!fields.keySet().containsAll(key)) {
-            throw SqlFailures.fatal("the key " + target.key() + " of " + target + " has a column that no field fills; choose among " + names);
+            throw SqlFailures.fatal("the key " + target.key() + " of " + target
+                    + " has a column that no field fills; choose among " + names);
         }
         // A statement may change a row only once, so it takes the last result of each key.
         String keys = list(key, "%s");
-        List<Table.Column> others = fields.keySet().stream().filter(column -> !key.contains(column)).toList();
-        return insert + "DISTINCT ON (" + keys + ") " + rows + " WITH ORDINALITY AS results (" + names + ", hypha_order)"
+        List<Table.Column> others =
+                fields.keySet().stream().filter(column -> !key.contains(column)).toList();
+        return insert + "DISTINCT ON (" + keys + ") " + rows + " WITH ORDINALITY AS results (" + names
+                + ", hypha_order)"
                 + " ORDER BY " + keys + ", hypha_order DESC ON CONFLICT (" + keys + ") DO "
                 + (others.isEmpty() ? "NOTHING" : "UPDATE SET " + list(others, "%1$s = excluded.%1$s"));
     }
 
     /// Formats the quoted name and the type of each column.
     private static String list(Collection<Table.Column> columns, String format) {
-        return columns.stream().map(column -> format.formatted(column.quoted(), column.type())).collect(Collectors.joining(", "));
+        return columns.stream()
+                .map(column -> format.formatted(column.quoted(), column.type()))
+                .collect(Collectors.joining(", "));
     }
 
     /// An element of the statement's parameter.
@@ -90,8 +97,8 @@ final class RowMapping<T> {
         return withoutNul(row.toString());
     }
 
-    /// PostgreSQL has no NUL in texts, and a refused result would stay in the checkpoint for ever. Escaped backslashes
-    /// are written in another way first, so that what follows them is not taken for an escape.
+    /// PostgreSQL has no NUL in texts, and a refused result would stay in the checkpoint for ever. Escaped
+    /// backslashes are written in another way first, so that what follows them is not taken for an escape.
     private static String withoutNul(String json) {
         return json.contains("\\u0000") ? json.replace("\\\\", "\\u005c").replace("\\u0000", "\\ufffd") : json;
     }

@@ -21,7 +21,8 @@ final class SqlFailures {
     /// @throws StreamException if another attempt cannot help
     static IOException passing(Target target, SQLException failure) {
         String state = failure.getSQLState();
-        String reason = target + " cannot be written: " + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        String reason = target + " cannot be written: "
+                + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
         if (state == null || PASSING.matcher(state).matches()) {
             return new IOException(reason);
         }

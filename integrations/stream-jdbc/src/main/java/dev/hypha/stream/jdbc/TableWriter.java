@@ -104,7 +104,8 @@ final class TableWriter<T> implements Sink.Writer<T>, TransactionalSink.Transact
 
     private void begin() throws SQLException {
         try (Statement settings = connection.createStatement()) {
-            settings.execute(SETTINGS.replace(":millis", Long.toString(target.database().timeout.toMillis())));
+            settings.execute(SETTINGS.replace(
+                    ":millis", Long.toString(target.database().timeout.toMillis())));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.hypha.stream.jdbc;
 
-import java.util.concurrent.FutureTask;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.Closeable;
@@ -14,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A proxy in front of [Postgres] that drops connections at the COMMIT of transactions with results.
@@ -45,7 +45,9 @@ final class CommitCutter implements Closeable {
 
     /// Without prepared statements, each COMMIT is sent as text.
     PostgresDatabase database() {
-        return PostgresDatabase.at("jdbc:postgresql://127.0.0.1:" + listener.getLocalPort() + "/postgres?sslmode=disable&preferQueryMode=simple").username("postgres");
+        return PostgresDatabase.at("jdbc:postgresql://127.0.0.1:" + listener.getLocalPort()
+                        + "/postgres?sslmode=disable&preferQueryMode=simple")
+                .username("postgres");
     }
 
     private static void untilClosed(Callable<?> work) {
@@ -53,7 +55,8 @@ final class CommitCutter implements Closeable {
     }
 
     private boolean relay(Socket client) throws Exception {
-        try (client; Socket server = new Socket(InetAddress.getLoopbackAddress(), Postgres.port())) {
+        try (client;
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), Postgres.port())) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             AtomicBoolean isCut = new AtomicBoolean();
@@ -77,7 +80,8 @@ final class CommitCutter implements Closeable {
                 isCut.set(cut != null);
                 if (cut == Cut.DELAYED) {
                     client.shutdownOutput();
-                    while (Postgres.sql("SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
+                    while (Postgres.sql("SELECT 1 FROM pg_locks WHERE NOT granted")
+                            .isEmpty()) {
                         Thread.sleep(20);
                     }
                 }
@@ -97,7 +101,11 @@ final class CommitCutter implements Closeable {
     private static byte[] message(DataInputStream in, int typeBytes) throws IOException {
         byte[] type = in.readNBytes(typeBytes);
         int length = in.readInt();
-        return ByteBuffer.allocate(typeBytes + length).put(type).putInt(length).put(in.readNBytes(length - Integer.BYTES)).array();
+        return ByteBuffer.allocate(typeBytes + length)
+                .put(type)
+                .putInt(length)
+                .put(in.readNBytes(length - Integer.BYTES))
+                .array();
     }
 
     @Override

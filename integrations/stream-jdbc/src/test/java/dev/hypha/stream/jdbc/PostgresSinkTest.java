@@ -1,9 +1,8 @@
 package dev.hypha.stream.jdbc;
 
-import java.net.InetSocketAddress;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static dev.hypha.stream.Bags.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -17,6 +16,7 @@ import dev.hypha.stream.spi.Sink;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     private static <T> void write(PostgresSink<T> sink, DataType<T> type, List<T> results) throws Exception {
         sink.check(type);
-        try (var lane = sink.openTransactions(new Sink.Context<>(UUID.randomUUID().toString(), type, Optional.empty()))) {
+        try (var lane =
+                sink.openTransactions(new Sink.Context<>(UUID.randomUUID().toString(), type, Optional.empty()))) {
             lane.publish(1, results);
         }
     }
@@ -66,25 +67,52 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     @Test
     void anUpsertKeepsTheLastCountOfEachWindow() throws Exception {
-        Postgres.sql("CREATE TABLE counts (id serial, key text, window_start timestamp, \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
-        DataType<Count<String, Window>> type = DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
+        Postgres.sql(
+                "CREATE TABLE counts (id serial, key text, window_start timestamp, \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
+        DataType<Count<String, Window>> type =
+                DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
         PostgresSink<Count<String, Window>> sink = into("Counts");
-        write(sink.upsertBy("key", "window.start"), type, LongStream.range(0, 10_000)
-                .mapToObj(count -> new Count<>("/", Window.of(count % 2 * 1000, 5000), count)).toList());
-        assertEquals(List.of("/ 1970-01-01 00:00:00 9998", "/ 1970-01-01 00:00:01 9999"),
+        write(
+                sink.upsertBy("key", "window.start"),
+                type,
+                LongStream.range(0, 10_000)
+                        .mapToObj(count -> new Count<>("/", Window.of(count % 2 * 1000, 5000), count))
+                        .toList());
+        assertEquals(
+                List.of("/ 1970-01-01 00:00:00 9998", "/ 1970-01-01 00:00:01 9999"),
                 Postgres.sql("SELECT concat_ws(' ', key, window_start, count) FROM counts ORDER BY 1"));
     }
 
-    record Mixed(BigDecimal price, double ratio, List<String> tags, Optional<Window> span, View nested, YearMonth month, Duration took, String note) {}
+    record Mixed(
+            BigDecimal price,
+            double ratio,
+            List<String> tags,
+            Optional<Window> span,
+            View nested,
+            YearMonth month,
+            Duration took,
+            String note) {}
 
     @Test
     void valuesTakeTheTypesOfTheirColumns() throws Exception {
         Postgres.sql("CREATE TABLE mixed (price numeric, ratio float8, tags text[], span_start date, span_end date,"
                 + " nested jsonb, month date, took interval, note text); CREATE TABLE raw (value bytea)");
-        write(into("mixed"), DataType.of(Mixed.class), List.of(new Mixed(new BigDecimal("12345678901234567890.10"), Double.NaN,
-                List.of("a", "b,c"), Optional.empty(), ONE.getFirst(), YearMonth.of(2026, 10), Duration.ZERO, "\\\0\\u0000")));
-        assertEquals(List.of("12345678901234567890.10 NaN b,c t / 2026-10-01 00:00:00 \\\ufffd\\u0000"),
-                Postgres.sql("SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL, nested->>'page', month, took, note) FROM mixed"));
+        write(
+                into("mixed"),
+                DataType.of(Mixed.class),
+                List.of(new Mixed(
+                        new BigDecimal("12345678901234567890.10"),
+                        Double.NaN,
+                        List.of("a", "b,c"),
+                        Optional.empty(),
+                        ONE.getFirst(),
+                        YearMonth.of(2026, 10),
+                        Duration.ZERO,
+                        "\\\0\\u0000")));
+        assertEquals(
+                List.of("12345678901234567890.10 NaN b,c t / 2026-10-01 00:00:00 \\\ufffd\\u0000"),
+                Postgres.sql(
+                        "SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL, nested->>'page', month, took, note) FROM mixed"));
         write(into("raw"), DataType.of(byte[].class), List.of(new byte[] {0, -1}));
         assertEquals(List.of("\\x00ff"), Postgres.sql("SELECT value::text FROM raw"));
     }
@@ -140,7 +168,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
             assertThrows(IOException.class, () -> away.open(context(0)));
         }
         try (var lane = sink().openTransactions(context(0))) {
-            Postgres.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE application_name = 'hypha-stream'");
+            Postgres.sql(
+                    "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE application_name = 'hypha-stream'");
             assertThrows(IOException.class, () -> lane.publish(1, ONE));
         }
     }
@@ -148,11 +177,14 @@ class PostgresSinkTest extends TransactionalSinkContract {
     @Test
     void aFrozenWorkerLosesItsLock() throws Exception {
         PostgresSink<View> impatient = PostgresSink.into(Postgres.database().timeout(Duration.ofSeconds(2)), "views");
-        try (var frozen = impatient.openTransactions(context(0)); var successor = sink().openTransactions(context(0))) {
-            assertThrows(IOException.class, () -> frozen.publish(1, () -> {
-                assertDoesNotThrow(() -> successor.publish(1, ONE));
-                return ONE.iterator();
-            }));
+        try (var frozen = impatient.openTransactions(context(0));
+                var successor = sink().openTransactions(context(0))) {
+            assertThrows(
+                    IOException.class,
+                    () -> frozen.publish(1, () -> {
+                        assertDoesNotThrow(() -> successor.publish(1, ONE));
+                        return ONE.iterator();
+                    }));
         }
         assertEquals(ONE, visible());
     }

@@ -21,9 +21,14 @@ class PostgresTrialTest {
         int cuts = Boolean.getBoolean("hypha.trial") ? 60 : 3;
         Postgres.reset();
         Generator<View> views = Generator.of(PostgresTrialTest::view).perSecond(1000);
-        try (var proxy = new CommitCutter(); var store = new MemoryCheckpointStore();
-                RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class, views).to(out.sink("out")))
-                        .sink("out", PostgresSink.into(proxy.database(), "views")).workers(2).exactlyOnce(store, Duration.ofMillis(50)).start()) {
+        try (var proxy = new CommitCutter();
+                var store = new MemoryCheckpointStore();
+                RunningStream job = StreamJob.of(
+                                (in, out) -> in.events("in", View.class, views).to(out.sink("out")))
+                        .sink("out", PostgresSink.into(proxy.database(), "views"))
+                        .workers(2)
+                        .exactlyOnce(store, Duration.ofMillis(50))
+                        .start()) {
             for (int cut = 0; cut < cuts; cut++) {
                 job.resume();
                 proxy.planned.add(CommitCutter.Cut.values()[cut % 3]);
@@ -33,7 +38,12 @@ class PostgresTrialTest {
                 job.pause();
             }
             assertEquals(cuts, proxy.done.size());
-            assertSameBag(LongStream.range(0, job.progress().events()).mapToObj(PostgresTrialTest::view).toList(), Postgres.views(), "");
+            assertSameBag(
+                    LongStream.range(0, job.progress().events())
+                            .mapToObj(PostgresTrialTest::view)
+                            .toList(),
+                    Postgres.views(),
+                    "");
         }
     }
 

@@ -24,17 +24,22 @@ class SettingsTest {
     public record Programs() implements StreamExtension {
         @Override
         public Map<String, Function<Options, StreamProgram>> programs() {
-            return Map.of("views", _ -> (in, out) -> in.events("in", View.class, Generator.of(number -> View.of("/", number, 0))).to(out.sink("out")));
+            return Map.of(
+                    "views",
+                    _ -> (in, out) -> in.events("in", View.class, Generator.of(number -> View.of("/", number, 0)))
+                            .to(out.sink("out")));
         }
     }
 
     private static void check(String sink) {
-        StreamSpec.parse("{name: a, program: views, sinks: {out: {type: PostgreSQL, table: t, " + sink + "}}}").dryRun();
+        StreamSpec.parse("{name: a, program: views, sinks: {out: {type: PostgreSQL, table: t, " + sink + "}}}")
+                .dryRun();
     }
 
     @Test
     void aJobFileIsCheckedWithoutAServer() {
-        check("url: 'postgres://localhost/a', username: b, password_file: c, key: 'd, e', columns: {d: page, e: at}, timeout: 5s");
+        check(
+                "url: 'postgres://localhost/a', username: b, password_file: c, key: 'd, e', columns: {d: page, e: at}, timeout: 5s");
     }
 
     @ParameterizedTest
@@ -56,9 +61,17 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"localhost,[::1]:5/a|prefer", "localhost,db.invalid/a|verify-full", "localhost.invalid/a|verify-full", "db.invalid/a?sslmode=disable|disable"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "localhost,[::1]:5/a|prefer",
+                "localhost,db.invalid/a|verify-full",
+                "localhost.invalid/a|verify-full",
+                "db.invalid/a?sslmode=disable|disable"
+            })
     void onlyLoopbackGoesWithoutTlsUnlessAsked(String address, String mode) {
         String url = "jdbc:postgresql://" + address;
-        assertEquals(mode, Driver.parseURL(url, PostgresDatabase.at(url).defaults()).getProperty("sslmode"));
+        assertEquals(
+                mode, Driver.parseURL(url, PostgresDatabase.at(url).defaults()).getProperty("sslmode"));
     }
 }

@@ -119,7 +119,10 @@ final class BufferedPartition<T> implements Source.Partition<T> {
         } else if (stable.isPresent() && next >= end) {
             return Supply.CAUGHT_UP;
         }
-        reason = Optional.of(stable.isEmpty() ? "its lag is not known yet" : "its next records are on their way, or behind an open transaction");
+        reason = Optional.of(
+                stable.isEmpty()
+                        ? "its lag is not known yet"
+                        : "its next records are on their way, or behind an open transaction");
         return Supply.UNAVAILABLE;
     }
 
@@ -128,7 +131,9 @@ final class BufferedPartition<T> implements Source.Partition<T> {
         try {
             event = values.read(record.value());
         } catch (IllegalArgumentException e) {
-            out.broken(Broken.of(key + ", offset " + record.offset(), String.valueOf(e.getMessage()),
+            out.broken(Broken.of(
+                    key + ", offset " + record.offset(),
+                    String.valueOf(e.getMessage()),
                     Objects.requireNonNullElse(record.value(), new byte[0])));
             return;
         }

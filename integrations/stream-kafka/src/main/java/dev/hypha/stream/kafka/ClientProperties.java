@@ -18,9 +18,20 @@ final class ClientProperties {
 
     /// The guarantees of the source and the sink depend on these.
     private static final Set<String> RESERVED = Set.of(
-            "acks", "allow.auto.create.topics", "auto.offset.reset", "bootstrap.controllers", "bootstrap.servers",
-            "enable.auto.commit", "enable.idempotence", "group.id", "isolation.level", "key.deserializer",
-            "key.serializer", "transaction.two.phase.commit.enable", "transactional.id", "value.deserializer",
+            "acks",
+            "allow.auto.create.topics",
+            "auto.offset.reset",
+            "bootstrap.controllers",
+            "bootstrap.servers",
+            "enable.auto.commit",
+            "enable.idempotence",
+            "group.id",
+            "isolation.level",
+            "key.deserializer",
+            "key.serializer",
+            "transaction.two.phase.commit.enable",
+            "transactional.id",
+            "value.deserializer",
             "value.serializer");
 
     private ClientProperties() {}

@@ -44,7 +44,8 @@ final class ClientThread {
         try {
             work.run(this);
         } catch (IOException | KafkaException e) {
-            String reason = String.valueOf((e instanceof IOException ? e : KafkaFailures.passing(topic, e)).getMessage());
+            String reason =
+                    String.valueOf((e instanceof IOException ? e : KafkaFailures.passing(topic, e)).getMessage());
             if (!isStopped && !reason.equals(trouble)) {
                 LOG.warn("a source waits, because {}", reason);
             }

@@ -17,7 +17,8 @@ final class Contact {
     private long graceEnd;
 
     Contact(Duration silence, long now) {
-        freshNanos = TimeUnit.MILLISECONDS.toNanos(Math.clamp(silence.toMillis() / 2, FRESH_MILLIS_MIN, FRESH_MILLIS_MAX));
+        freshNanos =
+                TimeUnit.MILLISECONDS.toNanos(Math.clamp(silence.toMillis() / 2, FRESH_MILLIS_MIN, FRESH_MILLIS_MAX));
         graceNanosMax = TimeUnit.MILLISECONDS.toNanos(Math.min(silence.toMillis(), GRACE_MILLIS_MAX));
         askedAt = now - freshNanos;
         graceEnd = now;

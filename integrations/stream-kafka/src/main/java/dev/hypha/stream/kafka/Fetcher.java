@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /// Fills the buffers of a worker's partitions from one consumer, and pauses the partitions whose buffer is full.
 ///
 /// @param partitions grows when partitions are found
-record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>> partitions) implements ClientThread.Work {
+record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>> partitions)
+        implements ClientThread.Work {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -39,10 +40,15 @@ record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>>
         Set<TopicPartition> assigned = consumer.assignment();
         if (assigned.size() < current.size()) {
             consumer.assign(current.stream().map(each -> each.key).toList());
-            current.stream().filter(each -> !assigned.contains(each.key)).forEach(each -> consumer.seek(each.key, each.fetched()));
+            current.stream()
+                    .filter(each -> !assigned.contains(each.key))
+                    .forEach(each -> consumer.seek(each.key, each.fetched()));
         }
         consumer.resume(consumer.paused());
-        consumer.pause(current.stream().filter(BufferedPartition::isFull).map(each -> each.key).toList());
+        consumer.pause(current.stream()
+                .filter(BufferedPartition::isFull)
+                .map(each -> each.key)
+                .toList());
     }
 
     private void fetch(KafkaConsumer<byte[], byte[]> consumer, List<BufferedPartition<?>> current) {
@@ -55,21 +61,26 @@ record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>>
                 partition.lags(consumer.currentLag(partition.key));
             }
         } catch (OffsetOutOfRangeException e) {
-            current.stream().filter(each -> e.partitions().contains(each.key)).forEach(each -> skipOrFail(consumer, each));
+            current.stream()
+                    .filter(each -> e.partitions().contains(each.key))
+                    .forEach(each -> skipOrFail(consumer, each));
         }
     }
 
     private void skipOrFail(KafkaConsumer<?, ?> consumer, BufferedPartition<?> partition) {
         long first = consumer.beginningOffsets(List.of(partition.key)).getOrDefault(partition.key, 0L);
         if (first <= partition.fetched()) {
-            throw new StreamException(StreamException.Kind.INPUT, source.topic.cluster() + " has lost records of " + partition.key
-                    + " before offset " + partition.fetched() + ", which the job has read;"
-                    + " to read the topic from its start, give the job or the input a new name");
+            throw new StreamException(
+                    StreamException.Kind.INPUT,
+                    source.topic.cluster() + " has lost records of " + partition.key
+                            + " before offset " + partition.fetched() + ", which the job has read;"
+                            + " to read the topic from its start, give the job or the input a new name");
         }
         String loss = source.topic.cluster() + " has deleted the offsets " + partition.fetched() + " to " + (first - 1)
                 + " of " + partition.key + " before the job read them";
         if (!source.acceptsLoss) {
-            throw new StreamException(StreamException.Kind.INPUT,
+            throw new StreamException(
+                    StreamException.Kind.INPUT,
                     loss + "; raise the topic's retention, and set accept-loss to continue without them");
         }
         LOG.warn("{}; the job continues, because accept-loss is set", loss);

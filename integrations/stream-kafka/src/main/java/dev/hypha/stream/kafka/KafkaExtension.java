@@ -38,7 +38,8 @@ public final class KafkaExtension implements StreamExtension {
     }
 
     private static Sink<?> sink(Options options) {
-        KafkaSink<?> sink = KafkaSink.into(cluster(options), options.text("topic")).markersIn(options.text("marker-topic", KafkaSink.MARKERS));
+        KafkaSink<?> sink = KafkaSink.into(cluster(options), options.text("topic"))
+                .markersIn(options.text("marker-topic", KafkaSink.MARKERS));
         String key = options.text("key", "");
         return key.isEmpty() ? sink : sink.keyedBy(key);
     }
@@ -63,7 +64,9 @@ public final class KafkaExtension implements StreamExtension {
 
     private static Map<String, String> texts(Options options, String key) {
         Map<String, String> texts = new LinkedHashMap<>();
-        if (options.value(key).filter(value -> !(value instanceof Map<?, ?>) && !value.equals("")).isPresent()) {
+        if (options.value(key)
+                .filter(value -> !(value instanceof Map<?, ?>) && !value.equals(""))
+                .isPresent()) {
             // Options would quote the value, and pasted properties may contain a secret.
             options.problem(key, "must have keys and values, as in {name: value}");
         } else {
@@ -76,7 +79,8 @@ public final class KafkaExtension implements StreamExtension {
     private static void flatten(String name, Object value, Map<String, String> into) {
         switch (value) {
             case Map<?, ?> map -> map.forEach((part, inner) -> flatten(name + "." + part, inner, into));
-            case List<?> list -> into.put(name, list.stream().map(Object::toString).collect(Collectors.joining(",")));
+            case List<?> list ->
+                into.put(name, list.stream().map(Object::toString).collect(Collectors.joining(",")));
             default -> into.put(name, value.toString().strip());
         }
     }

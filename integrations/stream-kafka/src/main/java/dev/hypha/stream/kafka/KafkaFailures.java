@@ -4,9 +4,6 @@ import dev.hypha.stream.StreamException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.errors.ProducerFencedException;
-import org.apache.kafka.common.errors.InvalidProducerEpochException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -14,8 +11,11 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -43,7 +43,8 @@ final class KafkaFailures {
         String reason = switch (causes.getLast()) {
             case UnknownTopicOrPartitionException _ -> " does not exist; create it";
             case TimeoutException _ -> " does not answer; check the brokers, their addresses and security.protocol";
-            case ProducerFencedException _, InvalidProducerEpochException _, InvalidTxnStateException _ -> " has aborted a transaction; if that keeps happening, raise the property transaction.timeout.ms";
+            case ProducerFencedException _, InvalidProducerEpochException _, InvalidTxnStateException _ ->
+                " has aborted a transaction; if that keeps happening, raise the property transaction.timeout.ms";
             case Throwable other -> " is not available: " + other.getMessage();
         };
         return new IOException(topic + reason, failure);
@@ -58,7 +59,8 @@ final class KafkaFailures {
             case InvalidRecordException _ -> Optional.of("give the sink a key if the topic is compacted");
             case InvalidTopicException _, PolicyViolationException _ -> Optional.of("use another topic");
             case UnsupportedVersionException _ -> Optional.of("upgrade the brokers");
-            case KafkaException _ when String.valueOf(cause.getMessage()).contains("transaction.max.timeout.ms") ->
+            case KafkaException _
+            when String.valueOf(cause.getMessage()).contains("transaction.max.timeout.ms") ->
                 Optional.of("lower the property transaction.timeout.ms");
             default -> Optional.empty();
         };
@@ -67,7 +69,8 @@ final class KafkaFailures {
     /// A client that cannot be created has wrong properties, unless only the names of its servers are unknown.
     static RuntimeException ofCreation(KafkaCluster cluster, KafkaException failure) {
         Throwable root = causes(failure).getLast();
-        if (root instanceof InterruptedException || String.valueOf(root.getMessage()).contains("No resolvable bootstrap")) {
+        if (root instanceof InterruptedException
+                || String.valueOf(root.getMessage()).contains("No resolvable bootstrap")) {
             return failure;
         }
         // The errors of a login configuration quote parts of it.

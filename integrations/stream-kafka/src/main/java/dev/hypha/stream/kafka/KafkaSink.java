@@ -21,7 +21,8 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
 
     private KafkaSink(Topic topic, Topic markers, Optional<KeyField> key) {
         if (topic.name().equals(markers.name())) {
-            throw new IllegalArgumentException("results and markers need different topics, both were '" + topic.name() + "'");
+            throw new IllegalArgumentException(
+                    "results and markers need different topics, both were '" + topic.name() + "'");
         }
         this.topic = topic;
         this.markers = markers;
@@ -58,14 +59,17 @@ public final class KafkaSink<T> implements TransactionalSink<T> {
     @Override
     public TransactionalSink.Transactions<T> openTransactions(Sink.Context<T> context) throws IOException {
         return LaneTransactions.open(
-                writer(context, Map.of("transactional.id", "hypha." + context.lane(), "transaction.timeout.ms", "30000")),
+                writer(
+                        context,
+                        Map.of("transactional.id", "hypha." + context.lane(), "transaction.timeout.ms", "30000")),
                 new Marker(markers, context.lane()));
     }
 
     private TopicWriter<T> writer(Sink.Context<T> context, Map<String, String> properties) throws IOException {
         try (TopicAdmin admin = new TopicAdmin(topic)) {
             admin.describe(); // a producer would create a topic whose name is mistyped
-            return new TopicWriter<>(topic, topic.cluster().producer(properties), new RecordValues<>(context.type()), key);
+            return new TopicWriter<>(
+                    topic, topic.cluster().producer(properties), new RecordValues<>(context.type()), key);
         } catch (KafkaException e) {
             throw KafkaFailures.passing(topic, e);
         } catch (InterruptedException e) {

@@ -13,17 +13,21 @@ import java.util.List;
 
 /// The field of a result's JSON that becomes the key of its record.
 record KeyField(String name) {
-    private static final JsonMapper JSON = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
 
     void check(DataType<?> type) {
         if (!type.raw().isRecord()) {
-            throw new IllegalArgumentException("the results are not records, so they have no field '" + name + "'; remove the key");
+            throw new IllegalArgumentException(
+                    "the results are not records, so they have no field '" + name + "'; remove the key");
         }
-        List<String> fields = JSON.getSerializationConfig().introspect(JSON.constructType(type.type())).findProperties().stream()
-                .filter(BeanPropertyDefinition::hasConstructorParameter)
-                .map(BeanPropertyDefinition::getName)
-                .toList();
+        List<String> fields =
+                JSON.getSerializationConfig().introspect(JSON.constructType(type.type())).findProperties().stream()
+                        .filter(BeanPropertyDefinition::hasConstructorParameter)
+                        .map(BeanPropertyDefinition::getName)
+                        .toList();
         if (!fields.contains(name)) {
             throw new IllegalArgumentException("the key must be one of the fields " + fields + ", was '" + name + "'");
         }

@@ -24,10 +24,12 @@ record Marker(Topic topic, String lane) {
     private static final int IDLE_POLLS_MAX = 150;
 
     /// Small segments are compacted soon, so there is little to read.
-    private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", String.valueOf(4 << 20));
+    private static final Map<String, String> SETTINGS =
+            Map.of("cleanup.policy", "compact", "segment.bytes", String.valueOf(4 << 20));
 
     ProducerRecord<byte[], byte[]> record(long number) {
-        return new ProducerRecord<>(topic.name(), 0, lane.getBytes(UTF_8), Long.toString(number).getBytes(UTF_8));
+        return new ProducerRecord<>(
+                topic.name(), 0, lane.getBytes(UTF_8), Long.toString(number).getBytes(UTF_8));
     }
 
     /// The committed number, or 0.
@@ -36,10 +38,13 @@ record Marker(Topic topic, String lane) {
             admin.createIfMissing(SETTINGS);
             String policy = admin.setting("cleanup.policy");
             if (policy.contains("delete")) {
-                throw KafkaFailures.fatal(topic + " has cleanup.policy=" + policy + ", so its markers would expire; set it to compact");
+                throw KafkaFailures.fatal(
+                        topic + " has cleanup.policy=" + policy + ", so its markers would expire; set it to compact");
             }
             // The end that a consumer knows lies before the first open transaction, and the marker may lie behind it.
-            return readUpTo(Objects.requireNonNull(admin.offsets(IntStream.of(0), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).get(0)));
+            return readUpTo(Objects.requireNonNull(
+                    admin.offsets(IntStream.of(0), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
+                            .get(0)));
         }
     }
 
@@ -48,7 +53,8 @@ record Marker(Topic topic, String lane) {
         byte[] key = lane.getBytes(UTF_8);
         byte[] last = null;
         // The interceptors of a sink are those of producers.
-        try (KafkaConsumer<byte[], byte[]> consumer = topic.cluster().property("interceptor.classes", "").consumer()) {
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                topic.cluster().property("interceptor.classes", "").consumer()) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             int idle = 0;
@@ -68,7 +74,8 @@ record Marker(Topic topic, String lane) {
 
     private long number(String text) {
         if (!text.matches("\\d{1,18}")) {
-            throw KafkaFailures.fatal("the marker '" + lane + "' in " + topic + " is not a number; write its last valid value again");
+            throw KafkaFailures.fatal(
+                    "the marker '" + lane + "' in " + topic + " is not a number; write its last valid value again");
         }
         return Long.parseLong(text);
     }

@@ -77,7 +77,8 @@ record Position(Uuid topicId, Map<Integer, Long> starts, Map<Integer, Long> next
 
     private static void require(boolean isValid) {
         if (!isValid) {
-            throw KafkaFailures.fatal("the checkpoint has Kafka offsets in an unknown format; use the release that wrote it");
+            throw KafkaFailures.fatal(
+                    "the checkpoint has Kafka offsets in an unknown format; use the release that wrote it");
         }
     }
 }

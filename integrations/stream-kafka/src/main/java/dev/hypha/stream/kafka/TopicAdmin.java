@@ -41,13 +41,16 @@ final class TopicAdmin implements AutoCloseable {
     }
 
     TopicDescription describe() throws IOException, InterruptedException {
-        return Objects.requireNonNull(await(admin.describeTopics(List.of(topic.name())).allTopicNames()).get(topic.name()));
+        return Objects.requireNonNull(
+                await(admin.describeTopics(List.of(topic.name())).allTopicNames())
+                        .get(topic.name()));
     }
 
     /// An offset for each of some partitions, by their numbers.
     Map<Integer, Long> offsets(IntStream partitions, OffsetSpec which, IsolationLevel isolation)
             throws IOException, InterruptedException {
-        Map<TopicPartition, OffsetSpec> wanted = partitions.boxed().collect(Collectors.toMap(topic::partition, _ -> which));
+        Map<TopicPartition, OffsetSpec> wanted =
+                partitions.boxed().collect(Collectors.toMap(topic::partition, _ -> which));
         Map<Integer, Long> offsets = new TreeMap<>();
         await(admin.listOffsets(wanted, new ListOffsetsOptions(isolation)).all())
                 .forEach((partition, found) -> offsets.put(partition.partition(), found.offset()));
@@ -60,9 +63,12 @@ final class TopicAdmin implements AutoCloseable {
             return;
         }
         try {
-            await(admin.createTopics(List.of(new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings))).all());
+            await(admin.createTopics(
+                            List.of(new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings)))
+                    .all());
         } catch (IOException e) {
-            if (!(e.getCause() instanceof ExecutionException failed && failed.getCause() instanceof TopicExistsException)) {
+            if (!(e.getCause() instanceof ExecutionException failed
+                    && failed.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
         }
@@ -74,7 +80,10 @@ final class TopicAdmin implements AutoCloseable {
 
     String setting(String name) throws IOException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-        return Objects.requireNonNull(await(admin.describeConfigs(List.of(resource)).all()).get(resource)).get(name).value();
+        return Objects.requireNonNull(
+                        await(admin.describeConfigs(List.of(resource)).all()).get(resource))
+                .get(name)
+                .value();
     }
 
     private <V> V await(Future<V> answer) throws IOException, InterruptedException {

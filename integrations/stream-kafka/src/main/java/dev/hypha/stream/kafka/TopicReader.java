@@ -56,15 +56,24 @@ final class TopicReader<T> implements Source.Reader<T> {
         int count = topic.partitions().size();
         if (!base.isKnown()) {
             OffsetSpec start = source.startsAtLatest ? OffsetSpec.latest() : OffsetSpec.earliest();
-            base = new Position(topic.topicId(), admin.offsets(IntStream.range(0, count), start, IsolationLevel.READ_COMMITTED), Map.of());
+            base = new Position(
+                    topic.topicId(),
+                    admin.offsets(IntStream.range(0, count), start, IsolationLevel.READ_COMMITTED),
+                    Map.of());
         } else if (!base.topicId().equals(topic.topicId())) {
-            throw new StreamException(StreamException.Kind.INPUT, source.topic
-                    + " is not the one that the job has read: it was created again, or this is another cluster;"
-                    + " to read it from its start, give the job or the input a new name");
+            throw new StreamException(
+                    StreamException.Kind.INPUT,
+                    source.topic
+                            + " is not the one that the job has read: it was created again, or this is another cluster;"
+                            + " to read it from its start, give the job or the input a new name");
         }
         long asked = System.nanoTime();
-        admin.offsets(IntStream.range(0, count).filter(context::owns), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
-                .forEach((number, end) -> partitions.computeIfAbsent(number, this::open).endsAt(end));
+        admin.offsets(
+                        IntStream.range(0, count).filter(context::owns),
+                        OffsetSpec.latest(),
+                        IsolationLevel.READ_UNCOMMITTED)
+                .forEach((number, end) ->
+                        partitions.computeIfAbsent(number, this::open).endsAt(end));
         contact.answered(asked, System.nanoTime());
         isListed = true;
     }
@@ -90,8 +99,10 @@ final class TopicReader<T> implements Source.Reader<T> {
         fetching.check();
         return isListed
                 ? List.copyOf(partitions.values())
-                : List.of(new Unlisted<>(source.topic.name() + " on worker " + context.worker(),
-                        source.topic.name() + obstacle().map(reason -> " (" + reason + ")").orElse("")));
+                : List.of(new Unlisted<>(
+                        source.topic.name() + " on worker " + context.worker(),
+                        source.topic.name()
+                                + obstacle().map(reason -> " (" + reason + ")").orElse("")));
     }
 
     /// Holds event time back until the partitions are known.

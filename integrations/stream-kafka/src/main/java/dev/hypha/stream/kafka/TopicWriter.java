@@ -12,7 +12,8 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /// Sends results, and waits until all replicas that are in sync have them.
-record TopicWriter<T>(Topic topic, KafkaProducer<byte[], byte[]> producer, RecordValues<T> values, Optional<KeyField> key)
+record TopicWriter<T>(
+        Topic topic, KafkaProducer<byte[], byte[]> producer, RecordValues<T> values, Optional<KeyField> key)
         implements Sink.Writer<T> {
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
 
@@ -23,7 +24,9 @@ record TopicWriter<T>(Topic topic, KafkaProducer<byte[], byte[]> producer, Recor
         try {
             for (Iterator<T> rest = results.iterator(); rest.hasNext() && failure.get() == null; ) {
                 byte[] value = values.write(rest.next());
-                producer.send(new ProducerRecord<>(topic.name(), key.map(field -> field.of(value)).orElse(null), value),
+                producer.send(
+                        new ProducerRecord<>(
+                                topic.name(), key.map(field -> field.of(value)).orElse(null), value),
                         (_, failed) -> failure.compareAndSet(null, failed));
             }
             producer.flush();

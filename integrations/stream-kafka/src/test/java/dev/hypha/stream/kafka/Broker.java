@@ -65,7 +65,8 @@ final class Broker {
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
                 transaction.abort.timed.out.transaction.cleanup.interval.ms=%6$s
-                """.formatted(address, loginAddress, FreePorts.next(), LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
+                """.formatted(
+                address, loginAddress, FreePorts.next(), LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
     }
 
     /// Formats the folder with the features of the release, and runs the broker.
@@ -73,7 +74,8 @@ final class Broker {
         Jvm.endWithParent();
         System.setProperty("org.slf4j.simpleLogger.log.kafka.server.KafkaRaftServer", "info");
         kafka.tools.StorageTool.execute(
-                new String[] {"format", "--ignore-formatted", "-t", "aHlwaGEtdGVzdC1rYWZrYQ", "-c", arguments[0]}, System.out);
+                new String[] {"format", "--ignore-formatted", "-t", "aHlwaGEtdGVzdC1rYWZrYQ", "-c", arguments[0]},
+                System.out);
         kafka.Kafka.main(arguments);
     }
 
@@ -99,7 +101,8 @@ final class Broker {
     }
 
     String create(String name, int partitions) throws Exception {
-        ask(admin -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all());
+        ask(admin -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1)))
+                .all());
         awaitPartition(name, partitions - 1);
         return name;
     }
@@ -116,7 +119,9 @@ final class Broker {
 
     void send(String topic, int partition, List<View> views) throws Exception {
         try (var producer = cluster.producer(Map.of())) {
-            for (var sent : views.stream().map(view -> producer.send(record(topic, partition, view))).toList()) {
+            for (var sent : views.stream()
+                    .map(view -> producer.send(record(topic, partition, view)))
+                    .toList()) {
                 sent.get();
             }
         }
@@ -124,7 +129,8 @@ final class Broker {
 
     /// A producer in an open transaction.
     KafkaProducer<byte[], byte[]> transaction() {
-        var producer = cluster.producer(Map.of("transactional.id", UUID.randomUUID().toString()));
+        var producer =
+                cluster.producer(Map.of("transactional.id", UUID.randomUUID().toString()));
         producer.initTransactions();
         producer.beginTransaction();
         return producer;
@@ -133,8 +139,11 @@ final class Broker {
     /// Reads all that was written so far. With `read_committed`, it waits for open transactions.
     List<ConsumerRecord<byte[], byte[]>> records(String topic, String isolation) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        try (var ends = consumer("read_uncommitted"); var reader = consumer(isolation)) {
-            reader.assign(ends.partitionsFor(topic).stream().map(each -> new TopicPartition(topic, each.partition())).toList());
+        try (var ends = consumer("read_uncommitted");
+                var reader = consumer(isolation)) {
+            reader.assign(ends.partitionsFor(topic).stream()
+                    .map(each -> new TopicPartition(topic, each.partition()))
+                    .toList());
             reader.seekToBeginning(reader.assignment());
             ends.endOffsets(reader.assignment()).forEach((partition, end) -> {
                 while (reader.position(partition) < end) {
@@ -146,12 +155,16 @@ final class Broker {
     }
 
     private KafkaConsumer<byte[], byte[]> consumer(String isolation) {
-        return new KafkaConsumer<>(Map.of("bootstrap.servers", address, "isolation.level", isolation, "fetch.max.wait.ms", 20),
-                new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(
+                Map.of("bootstrap.servers", address, "isolation.level", isolation, "fetch.max.wait.ms", 20),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
     }
 
     List<View> committed(String topic) {
         EventJson<View> json = new EventJson<>(DataType.of(View.class));
-        return records(topic, "read_committed").stream().map(each -> json.read(each.value(), 0, each.value().length)).toList();
+        return records(topic, "read_committed").stream()
+                .map(each -> json.read(each.value(), 0, each.value().length))
+                .toList();
     }
 }

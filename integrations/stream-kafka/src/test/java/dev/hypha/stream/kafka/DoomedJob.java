@@ -21,7 +21,12 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
     static final String WAITS = "waits to be killed";
 
-    enum Moment { BEFORE_TRANSACTION, RESULTS_WRITTEN, MARKER_WRITTEN, COMMITTED }
+    enum Moment {
+        BEFORE_TRANSACTION,
+        RESULTS_WRITTEN,
+        MARKER_WRITTEN,
+        COMMITTED
+    }
 
     private static volatile Consumer<Moment> observer = _ -> {};
 
@@ -31,8 +36,8 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
         observer = moments;
     }
 
-    /// Takes the broker, the two topics, the checkpoints' folder, the workers, the transaction timeout, a moment, and
-    /// how often that moment passes first.
+    /// Takes the broker, the two topics, the checkpoints' folder, the workers, the transaction timeout, a moment,
+    /// and how often that moment passes first.
     public static void main(String[] arguments) throws InterruptedException {
         Jvm.endWithParent();
         AtomicInteger passes = new AtomicInteger(Integer.parseInt(arguments[7]));
@@ -45,14 +50,19 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
             }
         });
         KafkaCluster cluster = KafkaCluster.at(arguments[0]).property("transaction.timeout.ms", arguments[5]);
-        StreamJob.of(Jobs.COPY).source("in", KafkaSource.of(cluster, arguments[1])).sink("out", sink(cluster, arguments[2]))
+        StreamJob.of(Jobs.COPY)
+                .source("in", KafkaSource.of(cluster, arguments[1]))
+                .sink("out", sink(cluster, arguments[2]))
                 .exactlyOnce(FileCheckpointStore.open(Path.of(arguments[3])), Duration.ofMillis(100))
-                .workers(Integer.parseInt(arguments[4])).start().join();
+                .workers(Integer.parseInt(arguments[4]))
+                .start()
+                .join();
     }
 
     /// A sink that tells the observer of its moments.
     static TransactionalSink<View> sink(KafkaCluster cluster, String topic) {
-        KafkaSink<View> real = KafkaSink.into(cluster.property("interceptor.classes", DoomedJob.class.getName()), topic);
+        KafkaSink<View> real =
+                KafkaSink.into(cluster.property("interceptor.classes", DoomedJob.class.getName()), topic);
         return new TransactionalSink<>() {
             @Override
             public Sink.Writer<View> open(Sink.Context<View> context) throws IOException {
@@ -60,7 +70,8 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
             }
 
             @Override
-            public TransactionalSink.Transactions<View> openTransactions(Sink.Context<View> context) throws IOException {
+            public TransactionalSink.Transactions<View> openTransactions(Sink.Context<View> context)
+                    throws IOException {
                 return new Observed(real.openTransactions(context));
             }
         };

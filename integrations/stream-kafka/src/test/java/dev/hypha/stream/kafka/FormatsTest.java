@@ -24,9 +24,15 @@ class FormatsTest {
 
     @Test
     void aWorkerThatNeverReachedTheBrokersStartsWhereTheOthersDid() {
-        Position restored = Position.restore(new Source.Context<>("job", DataType.of(View.class), 0, 1,
-                List.of(Position.UNKNOWN.bytes(), POSITION.bytes()), Duration.ZERO));
-        assertEquals(List.of(9L, 6L, 0L), Stream.of(0, 1, 2).map(restored::offset).toList());
+        Position restored = Position.restore(new Source.Context<>(
+                "job",
+                DataType.of(View.class),
+                0,
+                1,
+                List.of(Position.UNKNOWN.bytes(), POSITION.bytes()),
+                Duration.ZERO));
+        assertEquals(
+                List.of(9L, 6L, 0L), Stream.of(0, 1, 2).map(restored::offset).toList());
     }
 
     @Test

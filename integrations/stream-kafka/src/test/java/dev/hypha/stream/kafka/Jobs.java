@@ -30,7 +30,9 @@ public final class Jobs implements StreamExtension {
     }
 
     static List<View> views(long from, long to) {
-        return LongStream.range(from, to).mapToObj(number -> View.of("/", number, number)).toList();
+        return LongStream.range(from, to)
+                .mapToObj(number -> View.of("/", number, number))
+                .toList();
     }
 
     static <T> Sink<T> into(Collection<T> received) {

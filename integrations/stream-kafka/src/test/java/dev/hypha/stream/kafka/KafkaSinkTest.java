@@ -1,7 +1,5 @@
 package dev.hypha.stream.kafka;
 
-import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Assertions;
 import static dev.hypha.stream.Bags.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -19,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,8 +48,10 @@ class KafkaSinkTest extends TransactionalSinkContract {
 
     @Test
     void aMarkerBehindAnotherOpenTransactionIsFound() throws Exception {
-        try (var lane = sink().openTransactions(context(0)); var other = broker.transaction()) {
-            other.send(new Marker(new Topic(broker.cluster, KafkaSink.MARKERS), "other").record(1)).get();
+        try (var lane = sink().openTransactions(context(0));
+                var other = broker.transaction()) {
+            other.send(new Marker(new Topic(broker.cluster, KafkaSink.MARKERS), "other").record(1))
+                    .get();
             lane.publish(7, Jobs.views(0, 1));
             var found = new FutureTask<>(() -> {
                 try (var again = sink().openTransactions(context(0))) {
@@ -66,12 +68,16 @@ class KafkaSinkTest extends TransactionalSinkContract {
     @Test
     void markersThatWouldExpireOrAreDamagedEndTheJob() throws Exception {
         KafkaSink<View> expiring = sink().markersIn(broker.topic(1));
-        assertContains("set it to compact", assertThrows(StreamException.class, () -> expiring.openTransactions(context(0))));
+        assertContains(
+                "set it to compact", assertThrows(StreamException.class, () -> expiring.openTransactions(context(0))));
         sink().openTransactions(context(0)).close();
         try (var producer = broker.cluster.producer(Map.of())) {
-            producer.send(new ProducerRecord<>(KafkaSink.MARKERS, context(0).lane().getBytes(UTF_8), new byte[] {-1, 0})).get();
+            producer.send(new ProducerRecord<>(
+                            KafkaSink.MARKERS, context(0).lane().getBytes(UTF_8), new byte[] {-1, 0}))
+                    .get();
         }
-        assertContains("is not a number", assertThrows(StreamException.class, () -> sink().openTransactions(context(0))));
+        assertContains(
+                "is not a number", assertThrows(StreamException.class, () -> sink().openTransactions(context(0))));
     }
 
     @Test
@@ -81,8 +87,10 @@ class KafkaSinkTest extends TransactionalSinkContract {
                 visible(); // waits until the broker has aborted the transaction
             }
         });
-        try (var lane = DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "500"), topic).openTransactions(context(0))) {
-            assertContains("transaction.timeout.ms", assertThrows(IOException.class, () -> lane.publish(1, Jobs.views(0, 9))));
+        try (var lane = DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "500"), topic)
+                .openTransactions(context(0))) {
+            assertContains(
+                    "transaction.timeout.ms", assertThrows(IOException.class, () -> lane.publish(1, Jobs.views(0, 9))));
         } finally {
             DoomedJob.observe(_ -> {});
         }
@@ -108,27 +116,53 @@ class KafkaSinkTest extends TransactionalSinkContract {
         }
         assertEquals(List.of(), visible());
         KafkaSink<View> patient = KafkaSink.into(broker.cluster.property("transaction.timeout.ms", "99000000"), topic);
-        assertContains("lower the property", assertThrows(StreamException.class, () -> patient.openTransactions(context(0))));
+        assertContains(
+                "lower the property", assertThrows(StreamException.class, () -> patient.openTransactions(context(0))));
     }
 
     @Test
     void theOptionsOfAJobFileLogInAndSetKeys(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("login");
         @SuppressWarnings("unchecked") // it takes any type
-        Sink<View> sink = (Sink<View>) new KafkaExtension().sinks().get("kafka").apply(new Options("", Map.of(
-                "servers", broker.loginAddress, "topic", topic, "key", "page",
-                "properties", Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "compression.type", "zstd"),
-                "secret-files", Map.of("sasl.jaas.config", file)), Assertions::fail));
+        Sink<View> sink = (Sink<View>) new KafkaExtension()
+                .sinks()
+                .get("kafka")
+                .apply(new Options(
+                        "",
+                        Map.of(
+                                "servers",
+                                broker.loginAddress,
+                                "topic",
+                                topic,
+                                "key",
+                                "page",
+                                "properties",
+                                Map.of(
+                                        "security.protocol",
+                                        "SASL_PLAINTEXT",
+                                        "sasl.mechanism",
+                                        "PLAIN",
+                                        "compression.type",
+                                        "zstd"),
+                                "secret-files",
+                                Map.of("sasl.jaas.config", file)),
+                        Assertions::fail));
         assertContains("cannot be read", assertThrows(StreamException.class, () -> sink.open(context(0))));
-        for (String wrong : List.of(Broker.LOGIN + "username=ali password=barley;", Broker.LOGIN + "password=open barley;", "barley required;")) {
+        for (String wrong : List.of(
+                Broker.LOGIN + "username=ali password=barley;",
+                Broker.LOGIN + "password=open barley;",
+                "barley required;")) {
             Files.writeString(file, wrong);
-            String message = assertThrows(StreamException.class, () -> sink.open(context(0))).getMessage();
+            String message = assertThrows(StreamException.class, () -> sink.open(context(0)))
+                    .getMessage();
             assertFalse(message.contains("barley"), message);
         }
         Files.writeString(file, Broker.LOGIN + "\r\n username=\"ali\" password=\"sesame\";\r\n", UTF_16);
         try (var writer = sink.open(context(0))) {
             writer.write(List.of(View.of("/ü", 1, 1)));
         }
-        assertEquals("/ü", new String(broker.records(topic, "read_committed").getFirst().key(), UTF_8));
+        assertEquals(
+                "/ü",
+                new String(broker.records(topic, "read_committed").getFirst().key(), UTF_8));
     }
 }

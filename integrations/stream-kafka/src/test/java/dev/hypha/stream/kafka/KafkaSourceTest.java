@@ -45,7 +45,11 @@ class KafkaSourceTest {
     }
 
     private StreamJob copy() {
-        return StreamJob.of(Jobs.COPY).source("in", source).sink("out", Jobs.into(received)).workers(1).atLeastOnce(store, Duration.ofMillis(100));
+        return StreamJob.of(Jobs.COPY)
+                .source("in", source)
+                .sink("out", Jobs.into(received))
+                .workers(1)
+                .atLeastOnce(store, Duration.ofMillis(100));
     }
 
     private void copyUntil(int workers, int total) throws Exception {
@@ -55,7 +59,8 @@ class KafkaSourceTest {
     }
 
     private void grow(int partitions) throws Exception {
-        broker.ask(admin -> admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions))).all());
+        broker.ask(admin -> admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
+                .all());
         broker.awaitPartition(topic, partitions - 1);
     }
 
@@ -76,7 +81,9 @@ class KafkaSourceTest {
 
     @Test
     void aBacklogLargerThanTheBufferArrivesInOrderAfterAPause() throws Exception {
-        List<View> large = LongStream.range(0, 120).mapToObj(number -> View.of("x".repeat(100_000), number, 0)).toList();
+        List<View> large = LongStream.range(0, 120)
+                .mapToObj(number -> View.of("x".repeat(100_000), number, 0))
+                .toList();
         try (RunningStream job = copy().start()) {
             Jobs.await(job, () -> job.progress().checkpoint() > 0);
             job.pause();
@@ -84,7 +91,9 @@ class KafkaSourceTest {
             job.resume();
             Jobs.await(job, () -> received.size() >= large.size());
         }
-        assertEquals(large.stream().map(View::user).toList(), received.stream().map(View::user).toList());
+        assertEquals(
+                large.stream().map(View::user).toList(),
+                received.stream().map(View::user).toList());
     }
 
     @Test
@@ -126,7 +135,8 @@ class KafkaSourceTest {
         broker.send(topic, 0, Jobs.views(0, 2));
         copyUntil(1, 2);
         broker.send(topic, 0, Jobs.views(2, 10));
-        broker.ask(admin -> admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(8))).all());
+        broker.ask(admin -> admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(8)))
+                .all());
         assertContains("deleted the offsets 2 to 7 of " + topic + "-0", Jobs.failure(copy()));
         source = source.acceptLoss();
         copyUntil(1, 4);
@@ -147,7 +157,13 @@ class KafkaSourceTest {
 
     @Test
     void badRecordsEndTheJobOrGoAsideWithTheirBytes() throws Exception {
-        List<byte[]> bad = Arrays.asList(new byte[] {-1, 0, 7}, null, new byte[0], "{\"page\":".getBytes(UTF_8), "null".getBytes(UTF_8), "[".repeat(5000).getBytes(UTF_8));
+        List<byte[]> bad = Arrays.asList(
+                new byte[] {-1, 0, 7},
+                null,
+                new byte[0],
+                "{\"page\":".getBytes(UTF_8),
+                "null".getBytes(UTF_8),
+                "[".repeat(5000).getBytes(UTF_8));
         try (var producer = broker.cluster.producer(Map.of())) {
             for (byte[] value : bad) {
                 producer.send(new ProducerRecord<>(topic, 1, null, value)).get();
@@ -156,8 +172,13 @@ class KafkaSourceTest {
         broker.send(topic, 1, Jobs.views(0, 1));
         assertContains(topic + "-1, offset 0", Jobs.failure(copy()));
         List<Broken> broken = new CopyOnWriteArrayList<>();
-        try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class, source).brokenTo(out.sink("broken")).to(out.sink("out")))
-                .sink("out", Jobs.into(received)).sink("broken", Jobs.into(broken)).workers(1).start()) {
+        try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class, source)
+                        .brokenTo(out.sink("broken"))
+                        .to(out.sink("out")))
+                .sink("out", Jobs.into(received))
+                .sink("broken", Jobs.into(broken))
+                .workers(1)
+                .start()) {
             Jobs.await(job, () -> !received.isEmpty());
         }
         assertEquals(bad.size(), broken.size());

@@ -1,7 +1,5 @@
 package dev.hypha.stream.kafka;
 
-import org.apache.kafka.clients.admin.TransactionState;
-import dev.hypha.stream.kafka.DoomedJob.Moment;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.kafka.Waiting.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,6 +14,7 @@ import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.View;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.Windows;
+import dev.hypha.stream.kafka.DoomedJob.Moment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,9 +55,20 @@ class KafkaTrialTest {
     /// Feeds a job in another JVM until it reaches a moment, and kills it there.
     private void killAt(Moment moment, int passes, int workers, int timeoutMillis) throws Exception {
         try (var producer = broker.cluster.producer(Map.of());
-                Jvm job = Jvm.start(folder.resolve("job.log"), DoomedJob.class, broker.address, input, output, folder.resolve("store"), workers, timeoutMillis, moment, passes)) {
+                Jvm job = Jvm.start(
+                        folder.resolve("job.log"),
+                        DoomedJob.class,
+                        broker.address,
+                        input,
+                        output,
+                        folder.resolve("store"),
+                        workers,
+                        timeoutMillis,
+                        moment,
+                        passes)) {
             until(() -> {
-                producer.send(Broker.record(input, sent % PARTITIONS, View.of("/", sent, sent))).get();
+                producer.send(Broker.record(input, sent % PARTITIONS, View.of("/", sent, sent)))
+                        .get();
                 sent++;
                 return job.hasPrinted(DoomedJob.WAITS);
             });
@@ -74,8 +85,12 @@ class KafkaTrialTest {
             killAt(Moment.values()[(kill + 2) % 4], random.nextInt(3), 1 + random.nextInt(3), 5000);
         }
         try (var store = FileCheckpointStore.open(folder.resolve("store"));
-                RunningStream job = StreamJob.of(Jobs.COPY).source("in", KafkaSource.of(broker.cluster, input))
-                        .sink("out", KafkaSink.into(broker.cluster, output)).workers(3).exactlyOnce(store, Duration.ofMillis(100)).start()) {
+                RunningStream job = StreamJob.of(Jobs.COPY)
+                        .source("in", KafkaSource.of(broker.cluster, input))
+                        .sink("out", KafkaSink.into(broker.cluster, output))
+                        .workers(3)
+                        .exactlyOnce(store, Duration.ofMillis(100))
+                        .start()) {
             Jobs.await(job, () -> job.progress().published() >= sent);
         }
         assertSameBag(Jobs.views(0, sent), broker.committed(output), "seed " + seed);
@@ -86,12 +101,16 @@ class KafkaTrialTest {
 
     @Test
     void kafkaAbandonedJob() throws Exception {
-        for (Moment moment : Broker.IS_TRIAL ? List.of(Moment.BEFORE_TRANSACTION, Moment.COMMITTED, Moment.RESULTS_WRITTEN) : List.of(Moment.BEFORE_TRANSACTION)) {
+        for (Moment moment : Broker.IS_TRIAL
+                ? List.of(Moment.BEFORE_TRANSACTION, Moment.COMMITTED, Moment.RESULTS_WRITTEN)
+                : List.of(Moment.BEFORE_TRANSACTION)) {
             killAt(moment, 1, 1, 30_000);
             long killedAt = System.nanoTime();
             boolean isWithin = moment == Moment.RESULTS_WRITTEN;
-            assertEquals(isWithin, broker.ask(admin -> admin.listTransactions().all()).stream()
-                    .anyMatch(each -> each.state() == TransactionState.ONGOING));
+            assertEquals(
+                    isWithin,
+                    broker.ask(admin -> admin.listTransactions().all()).stream()
+                            .anyMatch(each -> each.state() == TransactionState.ONGOING));
             View foreign = View.of(moment.name(), 0, 0);
             broker.send(output, 0, List.of(foreign));
             broker.send(output, 1, List.of(foreign));
@@ -103,8 +122,13 @@ class KafkaTrialTest {
 
     private StreamProgram counting(Duration silence, boolean copies) {
         return (in, out) -> {
-            var views = in.events("in", View.class, KafkaSource.of(broker.cluster, input)).leftOutAfter(silence).timedBy(View::at, Duration.ZERO);
-            views.keyBy(String.class, View::page).window(Windows.tumbling(Duration.ofSeconds(1))).count("count").to(out.sink("counts"));
+            var views = in.events("in", View.class, KafkaSource.of(broker.cluster, input))
+                    .leftOutAfter(silence)
+                    .timedBy(View::at, Duration.ZERO);
+            views.keyBy(String.class, View::page)
+                    .window(Windows.tumbling(Duration.ofSeconds(1)))
+                    .count("count")
+                    .to(out.sink("counts"));
             if (copies) {
                 views.to(out.sink("out"));
             }
@@ -124,16 +148,25 @@ class KafkaTrialTest {
         broker.send(input, 0, Jobs.views(0, 100));
         try (var store = new MemoryCheckpointStore();
                 RunningStream job = StreamJob.of(counting(Duration.ofSeconds(2), true))
-                        .sink("out", DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "" + timeout.toMillis()), output))
+                        .sink(
+                                "out",
+                                DoomedJob.sink(
+                                        broker.cluster.property("transaction.timeout.ms", "" + timeout.toMillis()),
+                                        output))
                         .sink("counts", KafkaSink.into(broker.cluster, broker.topic(1)))
-                        .workers(1).exactlyOnce(store, Duration.ofMillis(100)).start()) {
+                        .workers(1)
+                        .exactlyOnce(store, Duration.ofMillis(100))
+                        .start()) {
             Jobs.await(job, () -> killed.getCount() == 0);
             Instant back = Instant.now().plus(timeout.multipliedBy(7).dividedBy(6));
             long checkpoint = job.progress().checkpoint();
             Jobs.await(job, () -> job.progress().checkpoint() > checkpoint + 12);
             Jobs.awaitExplanation(job, "cannot be read now");
             Optional<Instant> held = job.progress().eventTime();
-            Jobs.await(job, () -> job.progress().checkpoint() > checkpoint + 20 && Instant.now().isAfter(back));
+            Jobs.await(
+                    job,
+                    () -> job.progress().checkpoint() > checkpoint + 20
+                            && Instant.now().isAfter(back));
             assertEquals(held, job.progress().eventTime());
             broker.start();
             broker.send(input, 0, Jobs.views(100, 200));
@@ -143,7 +176,8 @@ class KafkaTrialTest {
             DoomedJob.observe(_ -> {});
         }
         assertSameBag(Jobs.views(0, 200), broker.committed(output), "");
-        report("200 results once each, of " + broker.records(output, "read_uncommitted").size() + " records");
+        report("200 results once each, of "
+                + broker.records(output, "read_uncommitted").size() + " records");
     }
 
     /// Partition 0 is busy, 1 is empty, 2 goes silent for a time, and the producer of 3 ends.
@@ -152,7 +186,10 @@ class KafkaTrialTest {
         broker.send(input, 2, List.of(View.of("early", 2, 0)));
         broker.send(input, 3, List.of(View.of("early", 3, 0)));
         try (var producer = broker.cluster.producer(Map.of());
-                RunningStream job = StreamJob.of(counting(Duration.ofSeconds(2), false)).sink("counts", Jobs.into(counts)).workers(2).start()) {
+                RunningStream job = StreamJob.of(counting(Duration.ofSeconds(2), false))
+                        .sink("counts", Jobs.into(counts))
+                        .workers(2)
+                        .start()) {
             Jobs.await(job, () -> job.progress().events() == 2);
             long silentAt = System.nanoTime();
             Jobs.await(job, () -> {
@@ -161,8 +198,12 @@ class KafkaTrialTest {
             });
             judge("with 2 s of silence allowed, the first window closed", silentAt, 3);
             assertEquals(new Count<>("early", Window.of(0, 1000), 2), counts.getFirst());
-            Jobs.await(job, () -> job.progress().explanation().stream().anyMatch(sentence -> sentence.contains("no longer wait")
-                    && sentence.contains("input 'in'") && sentence.contains(input + "-2")));
+            Jobs.await(
+                    job,
+                    () -> job.progress().explanation().stream()
+                            .anyMatch(sentence -> sentence.contains("no longer wait")
+                                    && sentence.contains("input 'in'")
+                                    && sentence.contains(input + "-2")));
             producer.send(Broker.record(input, 2, View.of("last", 2, 2000))).get();
             long lastAt = System.nanoTime();
             Jobs.await(job, () -> counts.contains(new Count<>("last", Window.of(2_000_000, 2_001_000), 1)));

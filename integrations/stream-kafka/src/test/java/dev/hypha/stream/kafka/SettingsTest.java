@@ -15,15 +15,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SettingsTest {
     private static void check(String source, String sink) {
         StreamSpec.parse("{name: a, program: copy, sources: {in: {type: kafka, " + source
-                + "}}, sinks: {out: {type: kafka, servers: 'localhost:1', topic: b, " + sink + "}}}").dryRun();
+                        + "}}, sinks: {out: {type: kafka, servers: 'localhost:1', topic: b, " + sink + "}}}")
+                .dryRun();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "servers: '127.0.0.1:1, [::1]:2', start: Latest, accept_loss: yes",
-        "servers: ['kafka.invalid:1'], properties: {security: {protocol: SSL}, fetch.min.bytes: 5}",
-        "servers: 'localhost:1', properties: {ssl.enabled.protocols: [TLSv1.2, TLSv1.3]}",
-        "servers: 'localhost:1', secret-variables: {ssl.key.password: ONLY_SET_ON_NODES}"})
+    @ValueSource(
+            strings = {
+                "servers: '127.0.0.1:1, [::1]:2', start: Latest, accept_loss: yes",
+                "servers: ['kafka.invalid:1'], properties: {security: {protocol: SSL}, fetch.min.bytes: 5}",
+                "servers: 'localhost:1', properties: {ssl.enabled.protocols: [TLSv1.2, TLSv1.3]}",
+                "servers: 'localhost:1', secret-variables: {ssl.key.password: ONLY_SET_ON_NODES}"
+            })
     void aJobFileIsCheckedWithoutABroker(String source) {
         check("topic: a, " + source, "key: page, marker-topic: m");
     }
@@ -59,7 +62,8 @@ class SettingsTest {
     }
 
     private static void assertRefused(String source, String sink, String expected) {
-        String message = assertThrows(StreamException.class, () -> check(source, sink)).getMessage();
+        String message =
+                assertThrows(StreamException.class, () -> check(source, sink)).getMessage();
         assertContains(expected, message);
         assertFalse(message.contains("sesame"), message);
     }

@@ -185,12 +185,14 @@ public final class MasterClient {
     public View settled(Duration patience) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
+            // Before the look: it does not ask a node that connects meanwhile.
+            boolean hasMet = System.nanoTime() - start > MEETING.toNanos() || hasMetAll(runtime);
             View seen = look();
             long waited = System.nanoTime() - start;
-            if (seen.leader().isPresent() || (seen.complete() && (waited > MEETING.toNanos() || hasMetAll(runtime)))) {
+            if (seen.leader().isPresent() || (seen.complete() && hasMet)) {
                 return seen;
             }
-            if (seen.denial().isPresent()) {
+            if (seen.denial().isPresent() && hasMet) {
                 throw refused(seen.denial().get());
             }
             if (waited > patience.toNanos()) {

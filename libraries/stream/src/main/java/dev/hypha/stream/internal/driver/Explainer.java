@@ -178,10 +178,12 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                 + where
                 + (supply == Source.Supply.MORE
                         ? "; it has a backlog"
-                        : input.silence() == Long.MAX_VALUE
-                                ? "; the program waits for it however long it is silent"
-                                : "; it is left out if it stays silent for another "
-                                        + span(Math.max(0, input.silence() - silent)));
+                        : silent < 1000
+                                ? ""
+                                : input.silence() == Long.MAX_VALUE
+                                        ? "; the program waits for it however long it is silent"
+                                        : "; it is left out if it stays silent for another "
+                                                + span(Math.max(0, input.silence() - silent)));
     }
 
     /// What a step has set aside, or why its sink does not take results.

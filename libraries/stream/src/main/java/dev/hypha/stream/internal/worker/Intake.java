@@ -55,7 +55,8 @@ final class Intake implements Emitter<Object>, Closeable {
             shift.observed = Long.MIN_VALUE;
             station.perform(() -> supply = partition.read(Intake.this));
             moves = station.passedOn() > before;
-            if (rules.isTimed() ? shift.observed != Long.MIN_VALUE : moves) {
+            // An outage is no silence: the producers could not write either.
+            if (supply == Supply.UNAVAILABLE || (rules.isTimed() ? shift.observed != Long.MIN_VALUE : moves)) {
                 latest = latest.max(new Latest(shift.observed, shift.round.now()));
                 newest = newest.max(latest);
             }
