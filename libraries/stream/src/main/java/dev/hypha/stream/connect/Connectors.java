@@ -22,17 +22,15 @@ public final class Connectors implements StreamExtension {
     @Override
     public Map<String, Function<Options, Source<?>>> sources() {
         return Map.of(
-                JSON,
-                options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
-                "csv",
-                options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
-                "text",
-                options -> fileSource(options, TextLines::in, LINE_OPTIONS));
+                JSON, options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
+                "csv", options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
+                "text", options -> fileSource(options, TextLines::in, LINE_OPTIONS),
+ "socket", Connectors::socketSource);
     }
 
     @Override
     public Map<String, Function<Options, Sink<?>>> sinks() {
-        return Map.of("files", Connectors::fileSink);
+        return Map.of("files", Connectors::fileSink, "socket", Connectors::socketSink, "topic", options -> TopicSink.to(options.text("topic")));
     }
 
     private static Source<?> fileSource(Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
@@ -66,6 +64,27 @@ public final class Connectors implements StreamExtension {
             case "text" -> sink.asText();
             default -> sink;
         };
+    }
+
+    private static Source<?> socketSource(Options options) {
+        SocketPeer peer = peer(options);
+        SocketSource<?> source = isJson(options) ? SocketSource.json(peer.host(), peer.port()) : SocketSource.text(peer.host(), peer.port());
+        return peer.isInsecure() ? source.insecure() : source;
+    }
+
+    private static Sink<?> socketSink(Options options) {
+        SocketPeer peer = peer(options);
+        SocketSink<?> sink = isJson(options) ? SocketSink.json(peer.host(), peer.port()) : SocketSink.text(peer.host(), peer.port());
+        return peer.isInsecure() ? sink.insecure() : sink;
+    }
+
+    private static SocketPeer peer(Options options) {
+        int port = options.text("port").isEmpty() ? 0 : options.number("port", 1, 65_535, 0);
+        return new SocketPeer(options.text("host", "localhost"), port, options.flag("insecure", false));
+    }
+
+    private static boolean isJson(Options options) {
+        return format(options, List.of(JSON, "text")).equals(JSON);
     }
 
     private static String path(Options options) {

@@ -19,7 +19,10 @@ final class Copies {
     private static final long WAIT_MAX_MILLIS = 300_000;
 
     /// How many files with the same head are compared, the last changed first.
-    private static final int COMPARED = 8;
+    private static final int COMPARED = 1024;
+
+    /// After so many comparisons in one scan each file gets only one, as thousands may arrive with the same head.
+    private static final int COMPARISONS_MAX = 20_000;
 
     private record Wait(long size, long grownAt, long since) {}
 
@@ -28,7 +31,10 @@ final class Copies {
     private Map<Object, Wait> earlier = Map.of();
     private Map<Object, Wait> waits = new HashMap<>();
 
+    private int comparisons;
+
     void beginScan() {
+ comparisons = 0;
         earlier = waits;
         waits = new HashMap<>();
         copied.clear();
@@ -60,13 +66,30 @@ final class Copies {
         if (now - grownAt >= SETTLE_MILLIS || now - wait.since >= WAIT_MAX_MILLIS) {
             return false;
         }
-        for (Cursor<?> original : originals.getOrDefault(hash, List.of())) {
+        for (Cursor<?> original : candidates(hash)) {
             if (mayRepeat(file, original)) {
                 copied.add(original);
                 waits.put(seen.key(), new Wait(seen.size(), grownAt, wait.since));
             }
         }
         return waits.containsKey(seen.key());
+    }
+
+    /// Whether a file is the beginning of a known one, or the other way round.
+    boolean repeatsAny(long hash, OpenFile file) throws IOException {
+        for (Cursor<?> original : candidates(hash)) {
+            if (mayRepeat(file, original)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Cursor<?>> candidates(long hash) {
+        List<Cursor<?>> alike = originals.getOrDefault(hash, List.of());
+        List<Cursor<?>> some = comparisons < COMPARISONS_MAX || alike.isEmpty() ? alike : alike.subList(0, 1);
+        comparisons += some.size();
+        return some;
     }
 
     /// Also true if the original has been truncated or moved since the listing; the next scan decides then.

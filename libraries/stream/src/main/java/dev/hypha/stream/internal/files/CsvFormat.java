@@ -14,12 +14,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Finds header and separator of a CSV file by the names of a record's fields. It does not look at the rows below,
 /// which a growing file may not have yet. Not thread safe.
 public final class CsvFormat<T> implements FileFormat<T> {
     private static final int TITLES_MAX = 10;
+
+    /// A number beside a separator. After some such rows no header is expected, so that a short file does not wait.
+    private static final Pattern DATA = Pattern.compile("^\"?-?[0-9][^ ]{0,40}[,;|\t]|[,;|\t]\"?-?[0-9]");
+
+    private static final int DATA_ROWS = 3;
     private static final List<Separator> USUAL =
             List.of(Separator.TAB, Separator.SEMICOLON, Separator.BAR, Separator.COMMA, Separator.BLANKS);
 
@@ -49,8 +55,10 @@ public final class CsvFormat<T> implements FileFormat<T> {
     @Override
     public Optional<FileFormat.Body<T>> body(Iterator<byte[]> top, boolean isAll) {
         int titles = 0;
+ int dataRows = 0;
+ boolean hasNone = false;
         Optional<FileFormat.Body<T>> partial = Optional.empty();
-        for (int line = 0; titles <= TITLES_MAX && top.hasNext(); line++) {
+        for (int line = 0; !hasNone && top.hasNext(); line++) {
             byte[] bytes = top.next();
             if (new String(bytes, UTF_8).isBlank()) {
                 continue;
@@ -65,8 +73,10 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 partial = Optional.of(new FileFormat.Body<>(line + 1, best));
             }
             titles++;
+ dataRows += DATA.matcher(new String(bytes, UTF_8)).find() ? 1 : 0;
+ hasNone = titles > TITLES_MAX || dataRows >= (partial.isPresent() ? 1 : DATA_ROWS);
         }
-        if (!isAll && titles <= TITLES_MAX) {
+        if (!isAll && !hasNone) {
             return Optional.empty();
         }
         return partial.or(() -> Optional.of(new FileFormat.Body<>(0, (_, _, length) -> {

@@ -77,6 +77,7 @@ final class Cursor<T> implements Source.Partition<T> {
         allow(Math.min(limit, now.size()));
     }
 
+    /// Notes that the file has grown, before that part may be read.
     void expect(long size) {
         expected = Math.max(expected, size);
     }
@@ -102,19 +103,22 @@ final class Cursor<T> implements Source.Partition<T> {
 
     @Override
     public String name() {
+        if (isInDoubt || (searched >= limit && hasBacklog())) {
+            return seen.name() + " (its folder is being checked for a rotation)";
+        }
         return seen.name() + (searched > mark.offset() ? " (its last line is not complete)" : "");
     }
 
     @Override
     public Supply read(Emitter<T> out) throws IOException {
+        long before = mark.offset();
         if (searched < limit && !isInDoubt) {
-            try (OpenFile file = seen.open()) {
+ try (OpenFile file = seen.open()) {
                 if (head.refusal().isPresent()) {
                     out.broken(Broken.of(seen.name(), head.refusal().get(), file.read(0, Lines.SAMPLE)));
                     mark = new Mark(mark.group(), limit, Mark.checkOf(head.hash(), file, limit), false, false);
                     searched = limit;
                 }
-                long before = mark.offset();
                 for (int length = CHUNK; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
                     readChunk(file, Math.min(limit, before + length), out);
                 }
@@ -122,8 +126,10 @@ final class Cursor<T> implements Source.Partition<T> {
                 isInDoubt = true;
             }
         }
-        if (hasBacklog()) {
-            return searched < limit && !isInDoubt ? Supply.MORE : Supply.UNAVAILABLE;
+        if (searched < limit && !isInDoubt) {
+            return Supply.MORE;
+        } else if (hasBacklog() && (mark.offset() == before || !follows)) {
+            return Supply.UNAVAILABLE;
         }
         return follows ? Supply.CAUGHT_UP : Supply.ENDED;
     }

@@ -22,6 +22,16 @@ final class Inventory<T> {
     /// @param group empty if it has no head yet
     private record Other(Sighting seen, Optional<Integer> group) {}
 
+    /// The order in which files without a cursor are examined.
+    private enum Pass {
+        /// Files claim their marks, the largest first. Copies wait, so that they do not take the mark of a third file.
+        ORIGINALS,
+        /// The other wanted files claim a mark, or begin.
+        WANTED,
+        /// The remaining marks may belong to files that were rotated to other names.
+        UNWANTED
+    }
+
     private final FileSettings settings;
     private final FileFormat<T> format;
     private final Source.Context<T> context;
@@ -38,7 +48,7 @@ final class Inventory<T> {
         context.positions().stream()
                 .flatMap(position -> Mark.read(position).stream())
                 .filter(mark -> Mark.isOwned(mark.group(), context))
-                .forEach(mark -> loose.add(mark, now));
+                .forEach(mark -> loose.add(mark, "a file of " + settings.path(), now));
     }
 
     /// Takes a listing, and returns the cursors that are new.
@@ -51,15 +61,12 @@ final class Inventory<T> {
             if (seen == null || !confirm(cursor, seen)) {
                 cursors.remove(cursor.seen().key());
                 copies.forget(cursor);
-                loose.add(cursor.mark().listed(cursor.hasBacklog()), now);
+                loose.add(cursor.mark().listed(cursor.hasBacklog()), cursor.seen().name(), now);
             }
         }
         List<Cursor<T>> found = new ArrayList<>();
-        examine(listing, true, now, found);
-        if (loose.isSearching()) {
-            examine(listing, false, now, found);
-        }
-        // A volume that is not mounted must not make the source forget what it has read.
+        for (Pass pass : Pass.values()) { if (pass == Pass.WANTED || loose.isSearching()) { examine(listing, pass, now, found); } }
+        // A folder that is away for a while must not make the source forget what it has read.
         loose.expire(listing.exists() ? now - Copies.SETTLE_MILLIS : Long.MIN_VALUE);
         if (loose.missesPartition()) {
             undecided = Optional.of("a file has gone, and is looked for under other names");
@@ -72,7 +79,10 @@ final class Inventory<T> {
             return true;
         }
         try (OpenFile file = seen.open()) {
-            if (!cursor.continuesIn(file)) {
+            copies.forget(cursor);
+// Under another name, the inode may now belong to the copy of a third file that begins alike.
+boolean hasMoved = !seen.path().equals(cursor.seen().path());
+if (!cursor.continuesIn(file) || (hasMoved && copies.repeatsAny(cursor.head.hash(), file))) {
                 return false;
             }
             cursor.confirm(seen);
@@ -83,14 +93,15 @@ final class Inventory<T> {
         }
     }
 
-    private void examine(Listing listing, boolean wanted, long now, List<Cursor<T>> found) throws IOException {
+    private void examine(Listing listing, Pass pass, long now, List<Cursor<T>> found) throws IOException {
+ boolean wanted = pass != Pass.UNWANTED;
         List<Sighting> unknown = listing.files().values().stream()
                 .filter(seen -> seen.isWanted() == wanted && isUnknown(seen))
-                .sorted(Comparator.comparing(Sighting::path))
+                .sorted(pass == Pass.ORIGINALS ? Comparator.comparingLong(Sighting::size).reversed() : Comparator.comparing(Sighting::path))
                 .toList();
         for (Sighting seen : unknown) {
             try (OpenFile file = seen.open()) {
-                adopt(seen, file, now).ifPresent(cursor -> {
+                adopt(seen, file, pass, now).ifPresent(cursor -> {
                     others.remove(seen.key());
                     cursors.put(seen.key(), cursor);
                     copies.touch(cursor);
@@ -113,13 +124,14 @@ final class Inventory<T> {
                 : other.group.filter(loose::has).isPresent();
     }
 
-    private Optional<Cursor<T>> adopt(Sighting seen, OpenFile file, long now) throws IOException {
+    private Optional<Cursor<T>> adopt(Sighting seen, OpenFile file, Pass pass, long now) throws IOException {
         Optional<Head<T>> top = Head.of(file, settings, format);
         Optional<Integer> group = top.map(head -> Mark.groupOf(head.hash()));
         if (group.isPresent() && Mark.isOwned(group.get(), context)) {
             Head<T> head = top.orElseThrow();
-            Optional<Mark> mark = loose.claim(head.hash(), file);
-            if (mark.isEmpty() && seen.isWanted()) {
+            boolean mayClaim = loose.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
+Optional<Mark> mark = mayClaim ? loose.claim(head.hash(), file) : Optional.empty();
+if (mark.isEmpty() && pass == Pass.ORIGINALS) { return Optional.empty(); } else if (mark.isEmpty() && pass == Pass.WANTED) {
                 if (settings.follows() && copies.mustWait(seen, head.hash(), file, now)) {
                     undecided = Optional.of(seen.name() + " may be the copy of a file that is being rotated");
                     return Optional.empty();

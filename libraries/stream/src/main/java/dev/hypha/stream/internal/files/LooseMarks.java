@@ -11,6 +11,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The marks that have no file at present: all of them after a restore, and later those of files that were truncated,
 /// replaced or deleted. Each can be claimed by one file that has the marked bytes.
@@ -18,15 +20,17 @@ final class LooseMarks {
     /// A listing can miss a file that is being renamed, so a mark outlasts several.
     private static final int SCANS = 3;
 
-    private record Loose(Mark mark, long scan, long since) {}
+    private static final Logger LOG = LoggerFactory.getLogger(LooseMarks.class);
+
+    private record Loose(Mark mark, String file, long scan, long since) {}
 
     /// By group, offset and checksum, because any number of files may begin alike.
     private final Map<Integer, NavigableMap<Long, Map<Integer, Deque<Loose>>>> marks = new HashMap<>();
 
     private long scan;
 
-    void add(Mark mark, long now) {
-        put(new Loose(mark, scan, now));
+    void add(Mark mark, String file, long now) {
+        put(new Loose(mark, file, scan, now));
     }
 
     private void put(Loose loose) {
@@ -66,10 +70,15 @@ final class LooseMarks {
     /// Ends a scan, and forgets the marks that have been loose since before a time.
     void expire(long before) {
         scan++;
-        List<Loose> kept = all().filter(loose -> scan - loose.scan < SCANS || loose.since > before)
-                .toList();
+        List<Loose> all = all().toList();
         marks.clear();
-        kept.forEach(this::put);
+        for (Loose loose : all) {
+            if (scan - loose.scan < SCANS || loose.since > before) {
+                put(loose);
+            } else if (loose.mark.isListed()) {
+                LOG.warn("{} was removed or overwritten; any lines after byte {} were not read", loose.file, loose.mark.offset());
+            }
+        }
     }
 
     Stream<Mark> marks() {

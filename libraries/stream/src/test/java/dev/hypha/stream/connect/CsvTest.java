@@ -1,0 +1,90 @@
+package dev.hypha.stream.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.text.TextFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CsvTest {
+    record Sale(String shopName, double price, Optional<Integer> count) {}
+
+    private static final Sale SALE = new Sale("Köln", 1.5, Optional.empty());
+
+    @TempDir
+    Path folder;
+
+    private Readers<Sale> read(String text, TextFormat format) throws IOException {
+        Files.writeString(folder.resolve("a"), text, format.encoding().orElse(UTF_8));
+        return new Readers<>(Csv.<Sale>in(folder).format(format).once(), Sale.class, 1).drain();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "shopName,price\nKöln,1.5",
+        "\uFEFFSales by price, March;;\r\n;;\r\nPRICE;Shop Name;count\r\n1,5;Köln;\r\n;;\r\n",
+        "Price\rnote\tshop_name\tprice\r\"a\rb\"\t Köln \t1.50\r",
+        "\"shopname\"|\"price\"\n\"Köln\"|\"1,5\"|\n\"shopname\"|\"price\"\n",
+        "shopName   price\nKöln       1.5\n"
+    })
+    void filesAreReadAsSpreadsheetsSaveThem(String text) throws IOException {
+        Readers<Sale> readers = read(text, TextFormat.OPEN);
+        assertEquals(List.of(), readers.broken);
+        assertEquals(List.of(SALE), readers.events);
+    }
+
+    @Test
+    void optionsOverrideDetection() throws IOException {
+        TextFormat format = TextFormat.OPEN.with("encoding", "windows-1252").with("separator", ":").with("header", "no").with("skip", "1").with("decimal", "comma");
+        assertEquals(List.of(SALE), read("top\nKöln:1,500\n", format).events);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+        "a;1.234|the field 'price' may be a fraction",
+        "a;7d|the field 'price' must be a number",
+        "a;|the field 'price' is empty",
+        "a|the field 'price' is missing",
+        "a;1;2,5|the field 'count' must be a whole number",
+        "a;1;2;3|it has 4 cells for 3 columns",
+        "\"a;1|a quote is not closed"
+    })
+    void aBrokenRowTakesNoOtherRowWithIt(String row, String reason) throws IOException {
+        Readers<Sale> readers = read("shopName;price;count\n" + row + "\nKöln;1,5\n\"Köln\";1,5\n", TextFormat.OPEN);
+        assertEquals(List.of(SALE, SALE), readers.events);
+        assertTrue(readers.reasons().getFirst().startsWith(reason), readers.reasons()::toString);
+        assertEquals(row, new String(readers.broken.getFirst().bytes(), UTF_8));
+    }
+
+    @Test
+    void aWrongHeaderIsNamedWithoutWaitingForMoreRows() throws IOException {
+        Files.writeString(folder.resolve("a"), "shopName,cost\na,1\n");
+        Files.writeString(folder.resolve("b"), "a,1\nb,2\nc,3\n");
+        List<String> reasons = new Readers<>(Csv.in(folder), Sale.class, 1).drain().reasons();
+        assertEquals(4, reasons.size());
+        assertEquals("the header must have one column 'price', and has [shopName, cost]", reasons.getFirst());
+        assertTrue(reasons.getLast().startsWith("no row at the top of the file names the columns"));
+    }
+
+    @Test
+    void aRowWithLineEndsMayArriveInPieces() throws IOException {
+        Readers<Sale> readers = new Readers<>(Csv.in(folder), Sale.class, 1);
+        for (byte each : "Title\r\nshopName,price\r\n\"a\"\"\r\nb\",2\r\nKöln,1.5\r\n".getBytes(UTF_8)) {
+            Files.write(folder.resolve("a"), new byte[] {each}, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            readers.drain().restore(1 + (each & 1));
+        }
+        assertEquals(List.of(new Sale("a\"\r\nb", 2, Optional.empty()), SALE), readers.events);
+        assertEquals(List.of(), readers.broken);
+    }
+}
