@@ -22,15 +22,25 @@ public final class Connectors implements StreamExtension {
     @Override
     public Map<String, Function<Options, Source<?>>> sources() {
         return Map.of(
-                JSON, options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
-                "csv", options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
-                "text", options -> fileSource(options, TextLines::in, LINE_OPTIONS),
- "socket", Connectors::socketSource);
+                JSON,
+                options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
+                "csv",
+                options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
+                "text",
+                options -> fileSource(options, TextLines::in, LINE_OPTIONS),
+                "socket",
+                Connectors::socketSource);
     }
 
     @Override
     public Map<String, Function<Options, Sink<?>>> sinks() {
-        return Map.of("files", Connectors::fileSink, "socket", Connectors::socketSink, "topic", options -> TopicSink.to(options.text("topic")));
+        return Map.of(
+                "files",
+                Connectors::fileSink,
+                "socket",
+                Connectors::socketSink,
+                "topic",
+                options -> TopicSink.to(options.text("topic")));
     }
 
     private static Source<?> fileSource(Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
@@ -68,13 +78,16 @@ public final class Connectors implements StreamExtension {
 
     private static Source<?> socketSource(Options options) {
         SocketPeer peer = peer(options);
-        SocketSource<?> source = isJson(options) ? SocketSource.json(peer.host(), peer.port()) : SocketSource.text(peer.host(), peer.port());
+        SocketSource<?> source = isJson(options)
+                ? SocketSource.json(peer.host(), peer.port())
+                : SocketSource.text(peer.host(), peer.port());
         return peer.isInsecure() ? source.insecure() : source;
     }
 
     private static Sink<?> socketSink(Options options) {
         SocketPeer peer = peer(options);
-        SocketSink<?> sink = isJson(options) ? SocketSink.json(peer.host(), peer.port()) : SocketSink.text(peer.host(), peer.port());
+        SocketSink<?> sink =
+                isJson(options) ? SocketSink.json(peer.host(), peer.port()) : SocketSink.text(peer.host(), peer.port());
         return peer.isInsecure() ? sink.insecure() : sink;
     }
 

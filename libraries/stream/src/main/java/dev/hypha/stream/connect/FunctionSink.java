@@ -15,7 +15,8 @@ import java.util.function.Function;
 /// A sink that calls a function of the runtime for each result, at least once and in any order. Immutable.
 ///
 /// If a call is lost, times out or finds no node, it is repeated together with the other results of its round, whether
-/// or not the function is `idempotent`. A call that throws, is denied, cannot be encoded or keeps killing nodes ends the
+/// or not the function is `idempotent`. A call that throws, is denied, cannot be encoded or keeps killing nodes ends
+/// the
 /// job, after the retries that the call itself asks for. Exactly once is refused.
 public final class FunctionSink<T> implements Sink<T> {
     private static final int CONCURRENCY = 16;
@@ -59,8 +60,10 @@ public final class FunctionSink<T> implements Sink<T> {
     }
 
     static DistributedRuntime runtimeOf(Sink.Context<?> context) {
-        return context.runtime().orElseThrow(() -> new StreamException(StreamException.Kind.PROGRAM,
-                "a sink of functions or topics needs a node; give the job one with StreamJob.runtime"));
+        return context.runtime()
+                .orElseThrow(() -> new StreamException(
+                        StreamException.Kind.PROGRAM,
+                        "a sink of functions or topics needs a node; give the job one with StreamJob.runtime"));
     }
 
     private static void awaitAtMost(int left, Deque<JoinHandle<?>> running) throws IOException, InterruptedException {
@@ -77,7 +80,9 @@ public final class FunctionSink<T> implements Sink<T> {
     }
 
     private static boolean isForGood(Failure failure) {
-        return failure instanceof Failure.Threw || failure instanceof Failure.Denied
-                || failure instanceof Failure.Incompatible || failure instanceof Failure.Poisoned;
+        return failure instanceof Failure.Threw
+                || failure instanceof Failure.Denied
+                || failure instanceof Failure.Incompatible
+                || failure instanceof Failure.Poisoned;
     }
 }

@@ -37,7 +37,8 @@ record SocketPeer(String host, int port, boolean isInsecure) {
 
     private boolean isLoopback() {
         try {
-            return host.equalsIgnoreCase("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+            return host.equalsIgnoreCase("localhost")
+                    || InetAddress.ofLiteral(host).isLoopbackAddress();
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -52,8 +53,10 @@ record SocketPeer(String host, int port, boolean isInsecure) {
             return channel;
         } catch (IOException e) {
             channel.close();
-            throw new IOException("no connection to " + name() + ": "
-                    + (e instanceof UnknownHostException ? "the host is unknown" : e.getMessage()), e);
+            throw new IOException(
+                    "no connection to " + name() + ": "
+                            + (e instanceof UnknownHostException ? "the host is unknown" : e.getMessage()),
+                    e);
         }
     }
 

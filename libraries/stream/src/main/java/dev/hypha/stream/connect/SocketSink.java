@@ -11,7 +11,8 @@ import java.util.function.Function;
 
 /// A sink that writes lines of UTF-8 to a TCP server, over one connection for each worker. Immutable.
 ///
-/// A write that fails is repeated on a new connection. But the server confirms nothing, so results that are on their way
+/// A write that fails is repeated on a new connection. But the server confirms nothing, so results that are on their
+/// way
 /// when a connection breaks can be lost. Exactly once is refused.
 public final class SocketSink<T> implements Sink<T> {
     private final SocketPeer peer;
@@ -47,7 +48,8 @@ public final class SocketSink<T> implements Sink<T> {
         return new Connection<>(peer, format.apply(context.type()), peer.connect());
     }
 
-    private record Connection<T>(SocketPeer peer, LineEncoder<T> encoder, SocketChannel channel) implements Sink.Writer<T> {
+    private record Connection<T>(SocketPeer peer, LineEncoder<T> encoder, SocketChannel channel)
+            implements Sink.Writer<T> {
         @Override
         public void write(Iterable<T> results) throws IOException {
             // The first write to a server that has closed would succeed, and be lost. What the server sends is ignored.

@@ -53,7 +53,8 @@ public final class SocketSource<T> implements Source<T> {
     @Override
     public Source.Reader<T> open(Source.Context<T> context) {
         peer.check();
-        return new Share<>(context.owns(0) ? List.of(new SocketLines<>(peer, format.apply(context.type()))) : List.of());
+        return new Share<>(
+                context.owns(0) ? List.of(new SocketLines<>(peer, format.apply(context.type()))) : List.of());
     }
 
     private record Share<T>(List<SocketLines<T>> partitions) implements Source.Reader<T> {

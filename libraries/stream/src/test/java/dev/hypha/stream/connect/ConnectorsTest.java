@@ -40,7 +40,10 @@ class ConnectorsTest {
     private final List<String> problems = new ArrayList<>();
 
     static StreamJob copy(Source<?> source, Sink<?> sink) {
-        return StreamJob.of((in, out) -> in.events("in", View.class).to(out.sink("out"))).source("in", source).sink("out", sink).workers(1);
+        return StreamJob.of((in, out) -> in.events("in", View.class).to(out.sink("out")))
+                .source("in", source)
+                .sink("out", sink)
+                .workers(1);
     }
 
     static void run(StreamJob job) throws InterruptedException {
@@ -75,25 +78,35 @@ class ConnectorsTest {
         Path file = Files.writeString(folder.resolve("a.tsv"), "page\tuser\tat\n/\t1\t0\n");
         try (var store = new MemoryCheckpointStore()) {
             Sink<?> sink = sink("files", Map.of("path", folder + "/out", "format", "CSV"));
-            try (RunningStream job = copy(source("csv", Map.of("path", folder + "/*.tsv")), sink).exactlyOnce(store, Duration.ofMillis(50)).start()) {
-                await(() -> Files.exists(folder.resolve("out")) && !FileSinkTest.files(folder.resolve("out")).isEmpty());
+            try (RunningStream job = copy(source("csv", Map.of("path", folder + "/*.tsv")), sink)
+                    .exactlyOnce(store, Duration.ofMillis(50))
+                    .start()) {
+                await(() -> Files.exists(folder.resolve("out"))
+                        && !FileSinkTest.files(folder.resolve("out")).isEmpty());
                 Files.writeString(file, "/\ttwo\t0\n", StandardOpenOption.APPEND);
                 String message = assertThrows(StreamException.class, job::join).getMessage();
                 assertTrue(message.contains("line 3 of " + file + ": the field 'user' must be"), message);
             }
             Files.writeString(file, Files.readString(file).replace("two", "2"));
             run(copy(source("csv", Map.of("path", folder, "pattern", "*.tsv", "follow", "No", "separator", "\t")), sink)
-                    .workers(3).exactlyOnce(store, Duration.ofMillis(50)));
+                    .workers(3)
+                    .exactlyOnce(store, Duration.ofMillis(50)));
         }
         assertEquals(List.of(), problems);
-        assertSameBag(List.of(View.of("/", 1, 0), View.of("/", 2, 0)), new Readers<>(Csv.in(folder.resolve("out")), View.class, 1).drain().events, "");
+        assertSameBag(
+                List.of(View.of("/", 1, 0), View.of("/", 2, 0)),
+                new Readers<>(Csv.in(folder.resolve("out")), View.class, 1).drain().events,
+                "");
     }
 
     @Test
     void aJobFileGetsAllMistakesOfItsConnectors() {
-        String yaml = "kind: stream\nname: a\nsources:\n  a: {type: csv, path: ~/a, encoding: utf-9}\n  b: {type: text, path: b, pattern: '['}\n"
-                + "  c: {type: socket}\nsinks:\n  d: {type: files, path: d, format: xml}\n  e: {type: topic, topic: a b}\n";
-        String message = assertThrows(StreamException.class, () -> StreamSpec.parse(yaml).dryRun()).getMessage();
+        String yaml =
+                "kind: stream\nname: a\nsources:\n  a: {type: csv, path: ~/a, encoding: utf-9}\n  b: {type: text, path: b, pattern: '['}\n"
+                        + "  c: {type: socket}\nsinks:\n  d: {type: files, path: d, format: xml}\n  e: {type: topic, topic: a b}\n";
+        String message = assertThrows(
+                        StreamException.class, () -> StreamSpec.parse(yaml).dryRun())
+                .getMessage();
         for (String part : List.of("'~/a'", "'utf-9'", "'['", "sources.c.port is missing", "'xml'", "'a b'")) {
             assertTrue(message.contains(part), message);
         }
@@ -102,19 +115,24 @@ class ConnectorsTest {
     @Test
     void aSourceRefusesEventsOfTheWrongType() {
         assertFails("HYP-STREAM-001", copy(TextLines.in(folder), FileSink.into(folder)));
-        assertThrows(IllegalArgumentException.class, () -> Csv.<String>in(folder).check(DataType.of(String.class)));
+        assertThrows(
+                IllegalArgumentException.class, () -> Csv.<String>in(folder).check(DataType.of(String.class)));
     }
 
     @Test
     void exactlyOnceIsRefusedWithSocketsFunctionsAndTopics() throws IOException {
-        try (var store = new MemoryCheckpointStore(); var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Map<String, ?> socket = Map.of("host", server.getInetAddress().getHostAddress(), "port", server.getLocalPort());
+        try (var store = new MemoryCheckpointStore();
+                var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Map<String, ?> socket =
+                    Map.of("host", server.getInetAddress().getHostAddress(), "port", server.getLocalPort());
             for (StreamJob job : List.of(
                     copy(source("socket", socket), FileSink.into(folder)),
                     copy(JsonLines.in(folder), sink("socket", socket)),
                     copy(JsonLines.in(folder), sink("topic", Map.of("topic", "views"))),
                     copy(JsonLines.in(folder), FunctionSink.calling(_ -> RuntimeSinksTestCalls.greet(-1))))) {
-                String message = assertThrows(StreamException.class, job.exactlyOnce(store, Duration.ofSeconds(1))::start).getMessage();
+                String message = assertThrows(
+                                StreamException.class, job.exactlyOnce(store, Duration.ofSeconds(1))::start)
+                        .getMessage();
                 assertTrue(message.startsWith("HYP-STREAM-002"), message);
             }
         }

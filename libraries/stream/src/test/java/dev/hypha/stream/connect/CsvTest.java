@@ -31,13 +31,14 @@ class CsvTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "shopName,price\nKöln,1.5",
-        "\uFEFFSales by price, March;;\r\n;;\r\nPRICE;Shop Name;count\r\n1,5;Köln;\r\n;;\r\n",
-        "Price\rnote\tshop_name\tprice\r\"a\rb\"\t Köln \t1.50\r",
-        "\"shopname\"|\"price\"\n\"Köln\"|\"1,5\"|\n\"shopname\"|\"price\"\n",
-        "shopName   price\nKöln       1.5\n"
-    })
+    @ValueSource(
+            strings = {
+                "shopName,price\nKöln,1.5",
+                "\uFEFFSales by price, March;;\r\n;;\r\nPRICE;Shop Name;count\r\n1,5;Köln;\r\n;;\r\n",
+                "Price\rnote\tshop_name\tprice\r\"a\rb\"\t Köln \t1.50\r",
+                "\"shopname\"|\"price\"\n\"Köln\"|\"1,5\"|\n\"shopname\"|\"price\"\n",
+                "shopName   price\nKöln       1.5\n"
+            })
     void filesAreReadAsSpreadsheetsSaveThem(String text) throws IOException {
         Readers<Sale> readers = read(text, TextFormat.OPEN);
         assertEquals(List.of(), readers.broken);
@@ -46,20 +47,28 @@ class CsvTest {
 
     @Test
     void optionsOverrideDetection() throws IOException {
-        TextFormat format = TextFormat.OPEN.with("encoding", "windows-1252").with("separator", ":").with("header", "no").with("skip", "1").with("decimal", "comma");
+        TextFormat format = TextFormat.OPEN
+                .with("encoding", "windows-1252")
+                .with("separator", ":")
+                .with("header", "no")
+                .with("skip", "1")
+                .with("decimal", "comma");
         assertEquals(List.of(SALE), read("top\nKöln:1,500\n", format).events);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "a;1.234|the field 'price' may be a fraction",
-        "a;7d|the field 'price' must be a number",
-        "a;|the field 'price' is empty",
-        "a|the field 'price' is missing",
-        "a;1;2,5|the field 'count' must be a whole number",
-        "a;1;2;3|it has 4 cells for 3 columns",
-        "\"a;1|a quote is not closed"
-    })
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "a;1.234|the field 'price' may be a fraction",
+                "a;7d|the field 'price' must be a number",
+                "a;|the field 'price' is empty",
+                "a|the field 'price' is missing",
+                "a;1;2,5|the field 'count' must be a whole number",
+                "a;1;2;3|it has 4 cells for 3 columns",
+                "\"a;1|a quote is not closed"
+            })
     void aBrokenRowTakesNoOtherRowWithIt(String row, String reason) throws IOException {
         Readers<Sale> readers = read("shopName;price;count\n" + row + "\nKöln;1,5\n\"Köln\";1,5\n", TextFormat.OPEN);
         assertEquals(List.of(SALE, SALE), readers.events);
@@ -71,7 +80,8 @@ class CsvTest {
     void aWrongHeaderIsNamedWithoutWaitingForMoreRows() throws IOException {
         Files.writeString(folder.resolve("a"), "shopName,cost\na,1\n");
         Files.writeString(folder.resolve("b"), "a,1\nb,2\nc,3\n");
-        List<String> reasons = new Readers<>(Csv.in(folder), Sale.class, 1).drain().reasons();
+        List<String> reasons =
+                new Readers<>(Csv.in(folder), Sale.class, 1).drain().reasons();
         assertEquals(4, reasons.size());
         assertEquals("the header must have one column 'price', and has [shopName, cost]", reasons.getFirst());
         assertTrue(reasons.getLast().startsWith("no row at the top of the file names the columns"));

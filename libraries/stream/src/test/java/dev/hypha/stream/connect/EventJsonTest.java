@@ -19,8 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventJsonTest {
-    record Order(long id, Optional<Byte> size, Optional<Instant> at, Optional<List<View>> views, Optional<Float> rate,
-            Optional<DayOfWeek> day, Optional<BigDecimal> sum) {
+    record Order(
+            long id,
+            Optional<Byte> size,
+            Optional<Instant> at,
+            Optional<List<View>> views,
+            Optional<Float> rate,
+            Optional<DayOfWeek> day,
+            Optional<BigDecimal> sum) {
         Order {
             if (id < 0) {
                 throw new IllegalArgumentException("negative id");
@@ -36,45 +42,61 @@ class EventJsonTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "{}|the field 'id' is missing",
-        "{'id':null}|the field 'id' is null",
-        "{'id':1.5}|the field 'id' must be a whole number",
-        "{'id':''}|the field 'id' must be a whole number",
-        "{'id':[1]}|the field 'id' must be a whole number",
-        "{'id':9223372036854775808}|the field 'id' must be a whole number of 64 bits",
-        "{'id':1,'size':200}|the field 'size' must be a whole number from -128 to 127, was '200'",
-        "{'id':1,'rate':1e60}|the field 'rate' must be a number that fits a float",
-        "{'id':1,'sum':1e999999999}|the field 'sum' must be a number",
-        "{'id':1,'day':2}|the field 'day' must be one of [MONDAY,",
-        "{'id':1,'at':'2026-02-30T00:00:00Z'}|the field 'at' must be a time",
-        "{'id':1,'at':'2026-02-03T00:00:00'}|the field 'at' must be a time",
-        "{'id':1,'at':1772366400.5}|the field 'at' must be a time",
-        "{'id':1,'views':[null]}|the field 'views[0]' is null",
-        "{'id':1,'views':[{'user':1,'at':1}]}|the field 'views[0].page' is missing",
-        "{'id':1,'views':[{'page':null,'user':1,'at':1}]}|the field 'views[0].page' is null",
-        "{'id':-1}|it is refused by Order: negative id",
-        "{'id':1}{'id':2}|it is not valid JSON",
-        "{'id':|it is not valid JSON",
-        "[]|it must be an object",
-        "``|it is empty",
-        "null|it is null"
-    })
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{}|the field 'id' is missing",
+                "{'id':null}|the field 'id' is null",
+                "{'id':1.5}|the field 'id' must be a whole number",
+                "{'id':''}|the field 'id' must be a whole number",
+                "{'id':[1]}|the field 'id' must be a whole number",
+                "{'id':9223372036854775808}|the field 'id' must be a whole number of 64 bits",
+                "{'id':1,'size':200}|the field 'size' must be a whole number from -128 to 127, was '200'",
+                "{'id':1,'rate':1e60}|the field 'rate' must be a number that fits a float",
+                "{'id':1,'sum':1e999999999}|the field 'sum' must be a number",
+                "{'id':1,'day':2}|the field 'day' must be one of [MONDAY,",
+                "{'id':1,'at':'2026-02-30T00:00:00Z'}|the field 'at' must be a time",
+                "{'id':1,'at':'2026-02-03T00:00:00'}|the field 'at' must be a time",
+                "{'id':1,'at':1772366400.5}|the field 'at' must be a time",
+                "{'id':1,'views':[null]}|the field 'views[0]' is null",
+                "{'id':1,'views':[{'user':1,'at':1}]}|the field 'views[0].page' is missing",
+                "{'id':1,'views':[{'page':null,'user':1,'at':1}]}|the field 'views[0].page' is null",
+                "{'id':-1}|it is refused by Order: negative id",
+                "{'id':1}{'id':2}|it is not valid JSON",
+                "{'id':|it is not valid JSON",
+                "[]|it must be an object",
+                "``|it is empty",
+                "null|it is null"
+            })
     void aRefusalNamesTheField(String text, String reason) {
-        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read(text)).getMessage());
+        String message = String.valueOf(
+                assertThrows(IllegalArgumentException.class, () -> read(text)).getMessage());
         assertTrue(message.startsWith(reason), message);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1772366400500", "'1772366400500'", "'2026-03-01T12:00:00.5Z'", "'2026-03-01T12:00:00.500000000Z'",
-        "'2026-03-01T13:00:00.5+01:00'", "'2026-03-01T17:30:00.5+0530'", "'2026-03-01 13:00:00.5+01'", "'2026-03-01 12:00:00.5 UTC'"})
+    @ValueSource(
+            strings = {
+                "1772366400500",
+                "'1772366400500'",
+                "'2026-03-01T12:00:00.5Z'",
+                "'2026-03-01T12:00:00.500000000Z'",
+                "'2026-03-01T13:00:00.5+01:00'",
+                "'2026-03-01T17:30:00.5+0530'",
+                "'2026-03-01 13:00:00.5+01'",
+                "'2026-03-01 12:00:00.5 UTC'"
+            })
     void timesAreTextOrMilliseconds(String time) {
-        assertEquals(Optional.of(Instant.parse("2026-03-01T12:00:00.500Z")), read("{'id':1,'at':" + time + "}").at());
+        assertEquals(
+                Optional.of(Instant.parse("2026-03-01T12:00:00.500Z")),
+                read("{'id':1,'at':" + time + "}").at());
     }
 
     @Test
     void whatIsWrittenIsReadAgain() {
-        Order order = read("\uFEFF{'id':7.0,'unknown':[{}],'size':null,'rate':'NaN','sum':0.10,'views':[{'page':'\\n','user':1,'at':0}]}");
+        Order order = read(
+                "\uFEFF{'id':7.0,'unknown':[{}],'size':null,'rate':'NaN','sum':0.10,'views':[{'page':'\\n','user':1,'at':0}]}");
         assertEquals(Optional.of(new BigDecimal("0.10")), order.sum());
         assertEquals(order, read(new String(json.write(order), UTF_8)));
     }

@@ -64,11 +64,17 @@ class FileSinkTest extends TransactionalSinkContract {
 
     @Test
     void csvHasAColumnForEachPartAndNoFormulas() throws Exception {
-        DataType<Count<String, Window>> type = DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
-        try (var writer = FileSink.<Count<String, Window>>into(folder).asCsv().open(new Sink.Context<>("a", type, Optional.empty()))) {
+        DataType<Count<String, Window>> type =
+                DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
+        try (var writer = FileSink.<Count<String, Window>>into(folder)
+                .asCsv()
+                .open(new Sink.Context<>("a", type, Optional.empty()))) {
             writer.write(List.of(new Count<>("=A1,\"b\"", Window.of(0, 1000), -1)));
         }
-        assertEquals(List.of("key,window.start,window.end,count", "\"'=A1,\"\"b\"\"\",1970-01-01T00:00:00Z,1970-01-01T00:00:01Z,-1"),
+        assertEquals(
+                List.of(
+                        "key,window.start,window.end,count",
+                        "\"'=A1,\"\"b\"\"\",1970-01-01T00:00:00Z,1970-01-01T00:00:01Z,-1"),
                 Files.readAllLines(files(folder).getFirst()));
     }
 }

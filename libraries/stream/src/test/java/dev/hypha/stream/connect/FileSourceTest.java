@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,7 +52,15 @@ class FileSourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16LE,false", "UTF-16BE,false", "UTF-32LE,true", "UTF-32BE,false"})
+    @CsvSource({
+        "UTF-8,false",
+        "UTF-8,true",
+        "UTF-16LE,true",
+        "UTF-16LE,false",
+        "UTF-16BE,false",
+        "UTF-32LE,true",
+        "UTF-32BE,false"
+    })
     void aFileThatGrowsByteByByteGivesEachWholeLineOnce(Charset encoding, boolean hasMark) throws IOException {
         Readers<String> readers = follow();
         for (byte each : ((hasMark ? "\uFEFF" : "") + "one\r\n\nĊ😀\rthree\nhalf").getBytes(encoding)) {
@@ -124,7 +133,8 @@ class FileSourceTest {
 
     @Test
     void anyMixOfWritesRotationsAndRestoresGivesEachLineOnce() throws IOException {
-        for (int seed = 0; seed < (FilesTrialTest.FULL ? 500 : 10); seed++) {
+        // With seed 78, a replaced file gets the inode of another one that begins alike.
+        for (int seed : FilesTrialTest.FULL ? IntStream.range(0, 500).toArray() : new int[] {0, 1, 2, 3, 8, 78}) {
             Random random = new Random(seed);
             Path home = Files.createDirectory(folder.resolve("" + seed));
             Readers<String> readers = new Readers<>(TextLines.in(home), String.class, 2);
@@ -132,7 +142,8 @@ class FileSourceTest {
             for (int step = 0; step < 60; step++) {
                 String name = seed + "/log" + random.nextInt(3);
                 Path log = append(name, "");
-                List<String> lines = Files.size(log) == 0 && seed % 2 == 0 ? List.of("banner", "n" + step) : List.of("n" + step);
+                List<String> lines =
+                        Files.size(log) == 0 && seed % 2 == 0 ? List.of("banner", "n" + step) : List.of("n" + step);
                 written.addAll(lines);
                 append(name, String.join("\n", lines));
                 disturb(readers, random);
@@ -175,9 +186,12 @@ class FileSourceTest {
         append("log", "xx\r\n3\n");
         append("log", new byte[] {'a', (byte) 0xFC, '\n', '5', '\n'});
         assertEquals(List.of("1", "3", "5"), readers.drain().events);
-        assertEquals(List.of("line 2 of " + log, "line 4 of " + log), readers.broken.stream().map(Broken::origin).toList());
+        assertEquals(
+                List.of("line 2 of " + log, "line 4 of " + log),
+                readers.broken.stream().map(Broken::origin).toList());
         assertEquals(4096, readers.broken.getFirst().bytes().length);
-        assertArrayEquals(new byte[] {'a', (byte) 0xFC}, readers.broken.getLast().bytes());
+        assertArrayEquals(
+                new byte[] {'a', (byte) 0xFC}, readers.broken.getLast().bytes());
     }
 
     @Test
@@ -187,7 +201,9 @@ class FileSourceTest {
         }
         Readers<String> readers = follow().drain();
         readers.restore(3);
-        assertEquals(List.of("the file is compressed; unpack it, or leave it out with the option 'pattern'"), readers.drain().reasons());
+        assertEquals(
+                List.of("the file is compressed; unpack it, or leave it out with the option 'pattern'"),
+                readers.drain().reasons());
     }
 
     @Test
@@ -200,7 +216,8 @@ class FileSourceTest {
             readers.round().now += 60_000;
         }
         assertEquals(Map.of(home + " (there is no such file or folder)", Source.Supply.UNAVAILABLE), readers.supplies);
-        assertThrows(StreamException.class, () -> new Readers<>(TextLines.in(home).once(), String.class, 1));
+        assertThrows(
+                StreamException.class, () -> new Readers<>(TextLines.in(home).once(), String.class, 1));
         Files.move(away, home);
         assertEquals(List.of("1"), readers.drain().events);
     }
@@ -211,7 +228,9 @@ class FileSourceTest {
         Readers<String> readers = follow().drain();
         Files.delete(log);
         readers.drain().now += 60_000;
-        assertEquals(List.of(1, 1), readers.drain().positions().stream().map(bytes -> bytes.length).toList());
+        assertEquals(
+                List.of(1, 1),
+                readers.drain().positions().stream().map(bytes -> bytes.length).toList());
     }
 
     @Test
@@ -227,14 +246,19 @@ class FileSourceTest {
     void damagedFilesGiveEventsOrBrokenLinesAndNothingTwice() throws IOException {
         Random random = new Random(1);
         for (int file = 0; file < 300; file++) {
-            String text = file % 2 == 0 ? "page,user,at\n\"a\nb\",1,2026-01-01T00:00:00Z\nc,2,3\n" : "{\"page\":\"a\",\"user\":1,\"at\":5}\n".repeat(2);
-            byte[] bytes = text.getBytes(Charset.forName(List.of("UTF-8", "UTF-16", "UTF-32LE").get(file % 3)));
+            String text = file % 2 == 0
+                    ? "page,user,at\n\"a\nb\",1,2026-01-01T00:00:00Z\nc,2,3\n"
+                    : "{\"page\":\"a\",\"user\":1,\"at\":5}\n".repeat(2);
+            byte[] bytes = text.getBytes(
+                    Charset.forName(List.of("UTF-8", "UTF-16", "UTF-32LE").get(file % 3)));
             for (int hit = 0; hit < 2; hit++) {
-                bytes[random.nextInt(bytes.length)] = (byte) (random.nextBoolean() ? random.nextInt() : "\"\n\r,\0".charAt(random.nextInt(5)));
+                bytes[random.nextInt(bytes.length)] =
+                        (byte) (random.nextBoolean() ? random.nextInt() : "\"\n\r,\0".charAt(random.nextInt(5)));
             }
             append("f" + file, Arrays.copyOf(bytes, bytes.length - random.nextInt(4)));
         }
-        for (FileSource<View> source : List.<FileSource<View>>of(Csv.in(folder), Csv.<View>in(folder).once(), JsonLines.in(folder))) {
+        for (FileSource<View> source :
+                List.<FileSource<View>>of(Csv.in(folder), Csv.<View>in(folder).once(), JsonLines.in(folder))) {
             Readers<View> readers = new Readers<>(source, View.class, 1).drain();
             List<Integer> counts = List.of(readers.events.size(), readers.broken.size());
             assertFalse(counts.contains(0));

@@ -44,7 +44,9 @@ class FilesTrialTest {
         assertTrue(readers.supplies.size() <= 2 * 513);
         assertTrue(readers.supplies.containsValue(Source.Supply.UNAVAILABLE), "waiting files hold event time");
         assertEquals(files, Set.copyOf(readers.drain().events).size());
-        int bytes = readers.positions().stream().mapToInt(position -> position.length).sum();
+        int bytes = readers.positions().stream()
+                .mapToInt(position -> position.length)
+                .sum();
         System.out.println("trial: " + files + " files have positions of " + bytes + " bytes");
         assertTrue(bytes < 9 * files, bytes + " bytes");
         readers.restore(3);
@@ -53,7 +55,8 @@ class FilesTrialTest {
         Files.writeString(folder.resolve("f0"), "more\n", StandardOpenOption.APPEND);
         Files.move(folder.resolve("f1"), folder.resolve("g1"));
         readers.now += 60_000;
-        assertEquals(List.of("more"), readers.drain().events.stream().skip(files).toList());
+        assertEquals(
+                List.of("more"), readers.drain().events.stream().skip(files).toList());
     }
 
     @Test
@@ -62,7 +65,8 @@ class FilesTrialTest {
         for (int file = 0; file < 12; file++) {
             try (var out = Files.newBufferedWriter(folder.resolve(file + ".jsonl"))) {
                 for (int line = file; line < lines; line += 12) {
-                    out.write("{\"page\":\"/" + line % 100 + "\",\"user\":" + line + ",\"at\":\"" + Instant.ofEpochMilli(line) + "\"}\n");
+                    out.write("{\"page\":\"/" + line % 100 + "\",\"user\":" + line + ",\"at\":\""
+                            + Instant.ofEpochMilli(line) + "\"}\n");
                 }
             }
         }
@@ -70,9 +74,13 @@ class FilesTrialTest {
         Sink<Count<String, Window>> sum = _ -> counts -> counts.forEach(each -> counted.addAndGet(each.count()));
         Duration before = processorTime();
         ConnectorsTest.run(StreamJob.of((in, out) -> in.events("in", View.class)
-                .timedBy(View::at, Duration.ZERO).keyBy(String.class, View::page)
-                .window(Windows.tumbling(Duration.ofSeconds(10))).count("views").to(out.sink("out", sum)))
-                .source("in", JsonLines.in(folder).once()).workers(2));
+                        .timedBy(View::at, Duration.ZERO)
+                        .keyBy(String.class, View::page)
+                        .window(Windows.tumbling(Duration.ofSeconds(10)))
+                        .count("views")
+                        .to(out.sink("out", sum)))
+                .source("in", JsonLines.in(folder).once())
+                .workers(2));
         System.out.println("trial: " + lines + " lines took " + processorTime().minus(before) + " of processor time");
         assertEquals(lines, counted.get());
     }

@@ -56,9 +56,17 @@ class KilledSinkTrialTest {
         long last = 0;
         for (int kill = 0; kill < (FilesTrialTest.FULL ? 50 : 2); kill++) {
             Path appended = folder.resolve("appended" + kill);
-            Process writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), getClass().getName(),
-                    appended.toString(), published.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Process writer = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            getClass().getName(),
+                            appended.toString(),
+                            published.toString())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
             Path file;
             try {
                 await(() -> FileSinkTest.files(published).size() > 2);
@@ -81,8 +89,17 @@ class KilledSinkTrialTest {
             }
             take(published, taken);
         }
-        assertSameBag(LongStream.rangeClosed(1, last).boxed().flatMap(number -> results(number).stream()).toList(), taken, "");
-        assertEquals(1, FileSinkTest.files(published.resolve(".hypha/lanes/once.lane")).size(), "no drafts are left");
+        assertSameBag(
+                LongStream.rangeClosed(1, last)
+                        .boxed()
+                        .flatMap(number -> results(number).stream())
+                        .toList(),
+                taken,
+                "");
+        assertEquals(
+                1,
+                FileSinkTest.files(published.resolve(".hypha/lanes/once.lane")).size(),
+                "no drafts are left");
     }
 
     private static void take(Path folder, List<String> lines) throws IOException {

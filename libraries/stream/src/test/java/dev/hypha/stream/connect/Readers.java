@@ -45,7 +45,8 @@ final class Readers<T> implements Emitter<T>, Closeable {
         List<byte[]> positions = positions();
         close();
         for (int worker = 0; worker < workers; worker++) {
-            var context = new Source.Context<>("test", DataType.of(type), worker, workers, positions, Duration.ofSeconds(30));
+            var context =
+                    new Source.Context<>("test", DataType.of(type), worker, workers, positions, Duration.ofSeconds(30));
             readers.add(source instanceof FileSource<T> files ? files.open(context, () -> now) : source.open(context));
         }
     }
@@ -65,8 +66,11 @@ final class Readers<T> implements Emitter<T>, Closeable {
 
     /// Reads until nothing is waiting.
     Readers<T> drain() throws IOException {
-        for (int rounds = 0; rounds < 2 || supplies.containsValue(Source.Supply.MORE)
-                || supplies.containsValue(Source.Supply.UNAVAILABLE); rounds++) {
+        for (int rounds = 0;
+                rounds < 2
+                        || supplies.containsValue(Source.Supply.MORE)
+                        || supplies.containsValue(Source.Supply.UNAVAILABLE);
+                rounds++) {
             assertTrue(rounds < 2000, supplies::toString);
             now += 20;
             round();

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class RuntimeSinksTest {
-    private static final Generator<View> VIEWS = Generator.of(number -> View.of("/", number, number)).limit(20);
+    private static final Generator<View> VIEWS =
+            Generator.of(number -> View.of("/", number, number)).limit(20);
     private static final Semaphore GATE = new Semaphore(0);
     private static final Queue<NodeId> STARTED = new ConcurrentLinkedQueue<>();
     private static final Set<Long> GREETED = ConcurrentHashMap.newKeySet();
@@ -46,8 +47,13 @@ class RuntimeSinksTest {
         AtomicInteger made = new AtomicInteger();
         FunctionSink<View> sink = FunctionSink.calling(view -> RuntimeSinksTestCalls.greet(view.user())
                 .on(Placement.onNode(new NodeId(made.incrementAndGet() <= 3 ? "b" : "a"))));
-        try (LocalRuntime runtime = LocalRuntime.builder().node("a", _ -> {}).node("b", _ -> {}).start();
-                RunningStream job = ConnectorsTest.copy(VIEWS, sink.concurrency(3)).runtime(runtime).start()) {
+        try (LocalRuntime runtime = LocalRuntime.builder()
+                        .node("a", _ -> {})
+                        .node("b", _ -> {})
+                        .start();
+                RunningStream job = ConnectorsTest.copy(VIEWS, sink.concurrency(3))
+                        .runtime(runtime)
+                        .start()) {
             await(() -> STARTED.size() >= 3);
             assertEquals(3, made.get());
             runtime.kill(new NodeId("b"));
@@ -62,7 +68,10 @@ class RuntimeSinksTest {
     @Test
     void aFunctionThatThrowsEndsTheJob() {
         try (LocalRuntime runtime = LocalRuntime.start()) {
-            ConnectorsTest.assertFails("no such user", ConnectorsTest.copy(VIEWS, FunctionSink.calling(_ -> RuntimeSinksTestCalls.greet(-1))).runtime(runtime));
+            ConnectorsTest.assertFails(
+                    "no such user",
+                    ConnectorsTest.copy(VIEWS, FunctionSink.calling(_ -> RuntimeSinksTestCalls.greet(-1)))
+                            .runtime(runtime));
         }
     }
 
@@ -70,8 +79,12 @@ class RuntimeSinksTest {
     void subscribersGetTheResults() throws Exception {
         Queue<Long> users = new ConcurrentLinkedQueue<>();
         try (LocalRuntime runtime = LocalRuntime.start();
-                var _ = Coordination.of(runtime).events().subscribe(Topic.everyone("views", View.class), view -> users.add(view.user()));
-                RunningStream job = ConnectorsTest.copy(VIEWS, TopicSink.to("views")).runtime(runtime).start()) {
+                var _ = Coordination.of(runtime)
+                        .events()
+                        .subscribe(Topic.everyone("views", View.class), view -> users.add(view.user()));
+                RunningStream job = ConnectorsTest.copy(VIEWS, TopicSink.to("views"))
+                        .runtime(runtime)
+                        .start()) {
             job.join();
             await(() -> List.copyOf(users), LongStream.range(0, 20).boxed().toList()::equals);
         }

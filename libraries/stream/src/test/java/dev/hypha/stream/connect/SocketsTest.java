@@ -50,10 +50,15 @@ class SocketsTest {
                 return true;
             });
             Thread.startVirtualThread(sending);
-            await(() -> !readers.round().events.isEmpty() && readers.drain().events.contains("3"));
+            await(() ->
+                    !readers.round().events.isEmpty() && readers.drain().events.contains("3"));
             sending.get();
             assertEquals(List.of("1", "2", "3"), readers.events);
-            assertEquals(List.of("line 3", "line 1", "line 2"), readers.broken.stream().map(each -> each.origin().substring(0, 6)).toList());
+            assertEquals(
+                    List.of("line 3", "line 1", "line 2"),
+                    readers.broken.stream()
+                            .map(each -> each.origin().substring(0, 6))
+                            .toList());
         }
     }
 
@@ -62,8 +67,12 @@ class SocketsTest {
         String line = "{\"page\":\"ü\",\"user\":1,\"at\":\"2026-01-01T00:00:00Z\"}";
         try (ServerSocket results = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             results.setSoTimeout(60_000);
-            RunningStream job = ConnectorsTest.copy(SocketSource.json(HOST, server.getLocalPort()), SocketSink.json(HOST, results.getLocalPort())).start();
-            try (Socket in = server.accept(); Socket out = results.accept()) {
+            RunningStream job = ConnectorsTest.copy(
+                            SocketSource.json(HOST, server.getLocalPort()),
+                            SocketSink.json(HOST, results.getLocalPort()))
+                    .start();
+            try (Socket in = server.accept();
+                    Socket out = results.accept()) {
                 try (job) {
                     in.getOutputStream().write((line + "\n").getBytes(UTF_8));
                     assertEquals(line, lines(out).readLine());
@@ -81,7 +90,8 @@ class SocketsTest {
 
     @Test
     void theSinkNoticesAClosedConnectionBeforeItWrites() throws Exception {
-        try (var writer = SocketSink.<String>text(HOST, server.getLocalPort()).open(new Sink.Context<>("lane", DataType.of(String.class), Optional.empty()))) {
+        try (var writer = SocketSink.<String>text(HOST, server.getLocalPort())
+                .open(new Sink.Context<>("lane", DataType.of(String.class), Optional.empty()))) {
             try (Socket socket = server.accept()) {
                 writer.write(List.of("a\nb"));
                 assertEquals("a\\nb", lines(socket).readLine());

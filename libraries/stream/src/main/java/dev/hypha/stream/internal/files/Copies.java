@@ -34,7 +34,7 @@ final class Copies {
     private int comparisons;
 
     void beginScan() {
- comparisons = 0;
+        comparisons = 0;
         earlier = waits;
         waits = new HashMap<>();
         copied.clear();

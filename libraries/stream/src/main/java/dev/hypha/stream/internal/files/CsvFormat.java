@@ -55,8 +55,8 @@ public final class CsvFormat<T> implements FileFormat<T> {
     @Override
     public Optional<FileFormat.Body<T>> body(Iterator<byte[]> top, boolean isAll) {
         int titles = 0;
- int dataRows = 0;
- boolean hasNone = false;
+        int dataRows = 0;
+        boolean hasNone = false;
         Optional<FileFormat.Body<T>> partial = Optional.empty();
         for (int line = 0; !hasNone && top.hasNext(); line++) {
             byte[] bytes = top.next();
@@ -73,8 +73,8 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 partial = Optional.of(new FileFormat.Body<>(line + 1, best));
             }
             titles++;
- dataRows += DATA.matcher(new String(bytes, UTF_8)).find() ? 1 : 0;
- hasNone = titles > TITLES_MAX || dataRows >= (partial.isPresent() ? 1 : DATA_ROWS);
+            dataRows += DATA.matcher(new String(bytes, UTF_8)).find() ? 1 : 0;
+            hasNone = titles > TITLES_MAX || dataRows >= (partial.isPresent() ? 1 : DATA_ROWS);
         }
         if (!isAll && !hasNone) {
             return Optional.empty();

@@ -113,7 +113,7 @@ final class Cursor<T> implements Source.Partition<T> {
     public Supply read(Emitter<T> out) throws IOException {
         long before = mark.offset();
         if (searched < limit && !isInDoubt) {
- try (OpenFile file = seen.open()) {
+            try (OpenFile file = seen.open()) {
                 if (head.refusal().isPresent()) {
                     out.broken(Broken.of(seen.name(), head.refusal().get(), file.read(0, Lines.SAMPLE)));
                     mark = new Mark(mark.group(), limit, Mark.checkOf(head.hash(), file, limit), false, false);

@@ -115,7 +115,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
     }
 
     private void takeListing() throws IOException {
-        inventory.update(listing, millis.getAsLong()).stream()
+        inventory.update(listing, listed::containsKey, millis.getAsLong()).stream()
                 .filter(cursor -> cursor.mark().isListed())
                 .forEach(waiting::add);
         listed.keySet().removeIf(cursor -> !inventory.has(cursor));

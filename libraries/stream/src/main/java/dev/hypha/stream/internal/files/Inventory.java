@@ -52,20 +52,29 @@ final class Inventory<T> {
     }
 
     /// Takes a listing, and returns the cursors that are new.
-    List<Cursor<T>> update(Listing listing, long now) throws IOException {
+    List<Cursor<T>> update(Listing listing, Predicate<Cursor<T>> isListed, long now) throws IOException {
         undecided = Optional.empty();
         copies.beginScan();
         others.values().removeIf(other -> !other.seen.equals(listing.files().get(other.seen.key())));
         for (Cursor<T> cursor : List.copyOf(cursors.values())) {
             Sighting seen = listing.files().get(cursor.seen().key());
-            if (seen == null || !confirm(cursor, seen)) {
+            // Under a new name the inode may be another file that begins alike, and has a further mark to claim.
+            boolean hasMoved = seen != null
+                    && seen.isWanted()
+                    && !seen.path().equals(cursor.seen().path());
+            if (seen == null || !confirm(cursor, seen) || hasMoved) {
+                boolean holdsTime = cursor.hasBacklog() || (cursor.seen().equals(seen) && isListed.test(cursor));
                 cursors.remove(cursor.seen().key());
                 copies.forget(cursor);
-                loose.add(cursor.mark().listed(cursor.hasBacklog()), cursor.seen().name(), now);
+                loose.add(cursor.mark().listed(holdsTime), cursor.seen().name(), now);
             }
         }
         List<Cursor<T>> found = new ArrayList<>();
-        for (Pass pass : Pass.values()) { if (pass == Pass.WANTED || loose.isSearching()) { examine(listing, pass, now, found); } }
+        for (Pass pass : Pass.values()) {
+            if (pass == Pass.WANTED || loose.isSearching()) {
+                examine(listing, pass, now, found);
+            }
+        }
         // A folder that is away for a while must not make the source forget what it has read.
         loose.expire(listing.exists() ? now - Copies.SETTLE_MILLIS : Long.MIN_VALUE);
         if (loose.missesPartition()) {
@@ -79,10 +88,7 @@ final class Inventory<T> {
             return true;
         }
         try (OpenFile file = seen.open()) {
-            copies.forget(cursor);
-// Under another name, the inode may now belong to the copy of a third file that begins alike.
-boolean hasMoved = !seen.path().equals(cursor.seen().path());
-if (!cursor.continuesIn(file) || (hasMoved && copies.repeatsAny(cursor.head.hash(), file))) {
+            if (!cursor.continuesIn(file)) {
                 return false;
             }
             cursor.confirm(seen);
@@ -94,10 +100,13 @@ if (!cursor.continuesIn(file) || (hasMoved && copies.repeatsAny(cursor.head.hash
     }
 
     private void examine(Listing listing, Pass pass, long now, List<Cursor<T>> found) throws IOException {
- boolean wanted = pass != Pass.UNWANTED;
+        boolean wanted = pass != Pass.UNWANTED;
         List<Sighting> unknown = listing.files().values().stream()
                 .filter(seen -> seen.isWanted() == wanted && isUnknown(seen))
-                .sorted(pass == Pass.ORIGINALS ? Comparator.comparingLong(Sighting::size).reversed() : Comparator.comparing(Sighting::path))
+                .sorted(
+                        pass == Pass.ORIGINALS
+                                ? Comparator.comparingLong(Sighting::size).reversed()
+                                : Comparator.comparing(Sighting::path))
                 .toList();
         for (Sighting seen : unknown) {
             try (OpenFile file = seen.open()) {
@@ -129,9 +138,12 @@ if (!cursor.continuesIn(file) || (hasMoved && copies.repeatsAny(cursor.head.hash
         Optional<Integer> group = top.map(head -> Mark.groupOf(head.hash()));
         if (group.isPresent() && Mark.isOwned(group.get(), context)) {
             Head<T> head = top.orElseThrow();
-            boolean mayClaim = loose.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
-Optional<Mark> mark = mayClaim ? loose.claim(head.hash(), file) : Optional.empty();
-if (mark.isEmpty() && pass == Pass.ORIGINALS) { return Optional.empty(); } else if (mark.isEmpty() && pass == Pass.WANTED) {
+            boolean mayClaim =
+                    loose.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
+            Optional<Mark> mark = mayClaim ? loose.claim(head.hash(), file) : Optional.empty();
+            if (mark.isEmpty() && pass == Pass.ORIGINALS) {
+                return Optional.empty();
+            } else if (mark.isEmpty() && pass == Pass.WANTED) {
                 if (settings.follows() && copies.mustWait(seen, head.hash(), file, now)) {
                     undecided = Optional.of(seen.name() + " may be the copy of a file that is being rotated");
                     return Optional.empty();

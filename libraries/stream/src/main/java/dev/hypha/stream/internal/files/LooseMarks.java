@@ -54,8 +54,8 @@ final class LooseMarks {
         return all().anyMatch(loose -> scan - loose.scan < SCANS && loose.mark.isListed());
     }
 
-    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there,
-    /// and it does not matter which of them gets it.
+    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there, and it
+    /// does not matter which of them gets it.
     Optional<Mark> claim(long hash, OpenFile file) throws IOException {
         var offsets = marks.getOrDefault(Mark.groupOf(hash), Collections.emptyNavigableMap());
         for (var each : offsets.headMap(file.size(), true).descendingMap().entrySet()) {
@@ -76,7 +76,10 @@ final class LooseMarks {
             if (scan - loose.scan < SCANS || loose.since > before) {
                 put(loose);
             } else if (loose.mark.isListed()) {
-                LOG.warn("{} was removed or overwritten; any lines after byte {} were not read", loose.file, loose.mark.offset());
+                LOG.warn(
+                        "{} was removed or overwritten; any lines after byte {} were not read",
+                        loose.file,
+                        loose.mark.offset());
             }
         }
     }
