@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 /// The routes of streams.
 ///
 /// A user needs the right to call the functions that `hypha job` calls for the same purpose. The console then calls
-/// with
-/// its own rights, so that a stream outlasts the removal of that user from the policy.
+/// with its own rights, so that a stream outlasts the removal of that user from the policy.
 final class StreamRoutes {
     private static final String FUNCTIONS = "dev.hypha.stream.";
 
