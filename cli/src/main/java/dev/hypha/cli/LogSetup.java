@@ -106,6 +106,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         root.setLevel(level);
         // Ratis logs each setting and each failed heartbeat. Coordination reports what needs attention itself.
         context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
+        // Kafka's clients log their whole configuration, and each attempt to connect.
+        context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
         keepLinesOfTasks(context);
     }
 

@@ -32,17 +32,6 @@ import java.util.function.Predicate;
 /// Three worker processes that run [ViewsByPage] on the files of a temporary folder.
 final class CountingCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final String JOB = """
-            name: views
-            program: {name: views-by-page, disorder: 5s, silence: 1h}
-            delivery: %2$s
-            sources:
-              views: {type: json-lines, path: '%1$s/views'}
-            sinks:
-              counts: {type: files, path: '%1$s/counts'}
-            execution: {workers: 3}
-            checkpoint: {every: 500ms, store: file, path: '%1$s/checkpoints'}
-            """;
 
     /// How the job's results differ from those of a plain loop.
     record Comparison(int expected, long missing, long wrong, long repeated) {}
@@ -64,7 +53,17 @@ final class CountingCluster implements AutoCloseable {
                 .connectTimeout(PATIENCE)
                 .start();
         job = StreamCluster.submit(
-                client, StreamSpec.parse(JOB.formatted(folder.toString().replace("'", "''"), delivery.word())));
+                client, StreamSpec.parse("""
+                name: views
+                program: {name: views-by-page, disorder: 5s, silence: 1h}
+                delivery: %2$s
+                sources:
+                  views: {type: json-lines, path: '%1$s/views'}
+                sinks:
+                  counts: {type: files, path: '%1$s/counts'}
+                execution: {workers: 3}
+                checkpoint: {every: 500ms, store: file, path: '%1$s/checkpoints'}
+                """.formatted(folder.toString().replace("'", "''"), delivery.word())));
     }
 
     /// Waits until the job runs, and its status passes a test.

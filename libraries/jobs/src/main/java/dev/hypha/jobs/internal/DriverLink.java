@@ -189,6 +189,18 @@ public final class DriverLink implements AutoCloseable {
         return new MasterAnswer.Slots(left, Math.max(1, left.size()));
     }
 
+    /// The nodes that can run workers; empty if no master answers.
+    public List<NodeSlots> nodes() throws InterruptedException {
+        try {
+            return client.ask(new MasterRequest.Workers(), Duration.ZERO)
+                            instanceof MasterAnswer.Workers(List<NodeSlots> nodes)
+                    ? nodes
+                    : List.of();
+        } catch (JobException e) {
+            return List.of();
+        }
+    }
+
     /// The id of the driver.
     public DriverId id() {
         return id;

@@ -22,24 +22,27 @@ import dev.hypha.stream.internal.worker.Round;
 import dev.hypha.stream.internal.worker.WorkerLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Workers as calls on the nodes that the master assigns. The job runs with the slots that it can get, and moves when a
-/// node drains, or when a new node can take one of its workers.
+/// node drains, or when another node can take one of its workers.
 final class ClusterCrew implements Crew {
     /// How long a launch waits for nodes that may register soon.
     private static final Duration REGISTRATION = Duration.ofSeconds(3);
 
+    private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration FAREWELL = Duration.ofSeconds(3);
 
     private record Remote(NodeId node, Pipe pipe, JoinHandle<?> call, BlockingQueue<Round> rounds) {}
 
-    /// Work that ends the execution when it ends.
+    /// Work that ends the execution when it fails.
     private interface Watch {
         void run() throws InterruptedException;
     }
@@ -52,9 +55,7 @@ final class ClusterCrew implements Crew {
     private final List<Thread> threads = new ArrayList<>();
     private Replies replies = new Replies(0);
     private int execution;
-    private List<NodeId> considered = List.of();
-    private List<NodeId> newcomers = List.of();
-    private long lookedAt;
+    private volatile Optional<String> vacancy = Optional.empty();
     private long waitingSince = System.nanoTime();
 
     ClusterCrew(TaskContext task, DriverLink master, Staffing staffing, Function<String, Call<?>> work) {
@@ -101,13 +102,12 @@ final class ClusterCrew implements Crew {
                                                     .toList());
         }
         execution++;
-        considered = candidates;
-        newcomers = List.of();
-        lookedAt = System.nanoTime();
+        vacancy = Optional.empty();
         replies = new Replies(slots.nodes().size());
         for (NodeId node : slots.nodes()) {
             start(new WorkerTask.Start(launch, remotes.size(), slots.nodes(), task.node()), node, replies);
         }
+        watch(replies, () -> seekVacancy(slots.nodes()));
         return Optional.empty();
     }
 
@@ -125,24 +125,27 @@ final class ClusterCrew implements Crew {
 
     @Override
     public Optional<String> reasonToMove(boolean mayGrow) {
-        List<NodeId> used = remotes.stream().map(Remote::node).distinct().toList();
         List<NodeId> active = MasterClient.active(task.runtime());
-        Optional<String> leaving = Stream.concat(used.stream(), Stream.of(task.node()))
+        return Stream.concat(remotes.stream().map(Remote::node), Stream.of(task.node()))
                 .filter(node -> !active.contains(node))
                 .findAny()
-                .map(node -> "node " + node + " leaves");
-        if (leaving.isPresent()
-                || !mayGrow
-                || used.size() == staffing.workers()
-                || System.nanoTime() - lookedAt < REGISTRATION.toNanos()) {
-            return leaving;
+                .map(node -> "node " + node + " leaves")
+                .or(() -> vacancy.filter(_ -> mayGrow));
+    }
+
+    /// Looks for a free slot with which the job would have more workers, or use more nodes.
+    private void seekVacancy(List<NodeId> used) throws InterruptedException {
+        int perNode = used.size() < staffing.workers() ? staffing.perNode() : 1;
+        while (Set.copyOf(used).size() < staffing.workers()) {
+            Thread.sleep(LOOK);
+            List<NodeId> candidates = candidates();
+            vacancy = master.nodes().stream()
+                    .filter(each -> candidates.contains(each.node())
+                            && each.used() < each.size()
+                            && Collections.frequency(used, each.node()) < Math.min(perNode, each.size()))
+                    .findAny()
+                    .map(each -> "node " + each.node() + " can take a worker");
         }
-        // A node that is seen twice has had time to register.
-        List<NodeId> before = newcomers;
-        lookedAt = System.nanoTime();
-        newcomers =
-                candidates().stream().filter(node -> !considered.contains(node)).toList();
-        return newcomers.stream().filter(before::contains).findAny().map(node -> "node " + node + " can take a worker");
     }
 
     private void start(WorkerTask.Start start, NodeId node, Replies into) {

@@ -24,7 +24,8 @@ final class Inventory<T> {
 
     /// The order in which files without a cursor are examined.
     private enum Pass {
-        /// Files claim their marks, the largest first. Copies wait, so that they do not take the mark of a third file.
+        /// Files claim their marks, the largest first. Copies wait, so that they do not take the mark of a
+        /// third file.
         ORIGINALS,
         /// The other wanted files claim a mark, or begin.
         WANTED,

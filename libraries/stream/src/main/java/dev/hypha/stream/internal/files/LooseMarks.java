@@ -54,8 +54,8 @@ final class LooseMarks {
         return all().anyMatch(loose -> scan - loose.scan < SCANS && loose.mark.isListed());
     }
 
-    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there, and it
-    /// does not matter which of them gets it.
+    /// Takes the furthest mark that fits a file. If it fits several files, they have the same lines up to there,
+    /// and it does not matter which of them gets it.
     Optional<Mark> claim(long hash, OpenFile file) throws IOException {
         var offsets = marks.getOrDefault(Mark.groupOf(hash), Collections.emptyNavigableMap());
         for (var each : offsets.headMap(file.size(), true).descendingMap().entrySet()) {
