@@ -16,7 +16,7 @@
 
   <properties>
     <!-- As ./hypha and the worker processes run. -->
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} -Dhypha.samples.brief=true</argLine>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
   <description>The state of streams on disk, in RocksDB</description>
 
   <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
   </properties>
 
   <dependencies>

@@ -38,6 +38,10 @@ public record Program(String main, String classPath) {
                 "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(cacheOptions());
         command.addAll(collectorOptions());
+        if (Boolean.getBoolean("hypha.samples.brief") && !Boolean.getBoolean("hypha.trial")) {
+            // The processes of tests end before the optimizing compiler pays off.
+            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dhypha.samples.brief=true"));
+        }
         command.addAll(List.of("-cp", classPath, main));
         command.addAll(List.of(arguments));
         return command;
