@@ -234,6 +234,13 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
         return control.view();
     }
 
+    /// Explains why nodes that this one dials are not connected. The texts are for people, and may change.
+    ///
+    /// @return one text for each such node, with its last error
+    public List<String> connectionProblems() {
+        return node.peers().disconnected();
+    }
+
     /// Notifies a listener of every change of [#view] from now on.
     ///
     /// @param listener the listener

@@ -298,6 +298,16 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Lets a client start without waiting for a first node, as a worker does. It keeps dialling, and its calls wait
+    /// for a node until their deadline or the placement timeout. [ClusterRuntime#connectionProblems] says why it
+    /// has no connection.
+    ///
+    /// @return this
+    public ClusterRuntimeBuilder connectInBackground() {
+        settings.connectInBackground = true;
+        return this;
+    }
+
     /// Drains the node when the JVM shuts down, because of SIGTERM, SIGINT or `System.exit`. This has the same
     /// effect as [ClusterRuntime#close], within the drain timeout of the node's options. Without it the process
     /// ends immediately, and the other nodes consider this one dead. Other shutdown hooks of the program run at

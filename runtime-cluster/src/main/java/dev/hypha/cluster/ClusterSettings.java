@@ -45,6 +45,7 @@ final class ClusterSettings {
     boolean client;
     boolean replica;
     boolean replicaIfTaken;
+    boolean connectInBackground;
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 
     @Nullable

@@ -139,7 +139,7 @@ record ClusterStart(
                                     settings.checkpoints,
                                     listeners,
                                     settings.options)
-                            .start(Map.copyOf(settings.services)));
+                            .start(Map.copyOf(settings.services), settings.connectInBackground));
         } catch (RuntimeException e) {
             prepared.close();
             throw e;
@@ -150,7 +150,7 @@ record ClusterStart(
         return runtime;
     }
 
-    private ClusterRuntime start(Map<String, String> services) {
+    private ClusterRuntime start(Map<String, String> services, boolean connectInBackground) {
         SecurityProvider security = wires.security();
         checkPeers(security);
         Operations operations = new Operations();
@@ -197,7 +197,7 @@ record ClusterStart(
                     operations::leaveSuperseded);
             node.farewell(control::leave);
             control.start(CombinedDiscovery.of(wires.discovery()));
-            if (!identity.runsCalls()) {
+            if (!identity.runsCalls() && !connectInBackground) {
                 awaitFirst(node);
                 control.awaitMet(MEETING_TIMEOUT);
             }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// The provider that [DistributedRuntime#open] finds. It starts local or clustered nodes, depending on the
@@ -25,14 +26,29 @@ public final class ConfiguredRuntime implements RuntimeProvider {
     }
 
     static DistributedRuntime start(ClusterConfig config) {
+        return start(config, _ -> {}, _ -> {});
+    }
+
+    /// Starts the runtime that a configuration describes, after the program has added to the builder of its mode.
+    ///
+    /// @param config the configuration
+    /// @param local changes the builder in mode `local`
+    /// @param cluster changes the builder in mode `cluster`
+    /// @return the runtime, to be closed
+    public static DistributedRuntime start(
+            ClusterConfig config, Consumer<LocalRuntimeBuilder> local, Consumer<ClusterRuntimeBuilder> cluster) {
         return switch (config.mode()) {
-            case LOCAL -> startLocal(config);
-            case CLUSTER -> ClusterRuntime.builder().config(config).start();
+            case LOCAL -> startLocal(config, local);
+            case CLUSTER -> {
+                ClusterRuntimeBuilder builder = ClusterRuntime.builder().config(config);
+                cluster.accept(builder);
+                yield builder.start();
+            }
         };
     }
 
     /// Gives all logical nodes the node's labels, taints and resources, so that placements have the same effect.
-    private static LocalRuntime startLocal(ClusterConfig config) {
+    private static LocalRuntime startLocal(ClusterConfig config, Consumer<LocalRuntimeBuilder> change) {
         LocalRuntimeBuilder builder = LocalRuntime.builder()
                 .options(config.options())
                 .transport(config.local().transport())
@@ -55,6 +71,7 @@ public final class ConfiguredRuntime implements RuntimeProvider {
                 config.identity().resources().forEach(node::resource);
             });
         }
+        change.accept(builder);
         return withRollouts(builder.start(), config);
     }
 
