@@ -115,6 +115,9 @@ class ExamplesTest {
 
     private static boolean isPublished(Path file) {
         String path = ROOT.relativize(file).toString().replace('\\', '/');
+        if (path.equals("docs/spring-boot.md")) {
+            return false; // it needs Spring, so the starter's GuideTest compiles it
+        }
         return path.matches("[^/]+\\.md|docs/.*\\.md|(?!.*target/).*src/main/java/.*\\.java");
     }
 

@@ -1,0 +1,31 @@
+package dev.hypha.spring.internal;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.cluster.ConfiguredRuntime;
+import dev.hypha.local.LocalRuntimeBuilder;
+import dev.hypha.spring.HyphaCustomizer;
+import org.springframework.beans.factory.ObjectProvider;
+
+/// Starts the runtime that the properties describe.
+public record ConfiguredLauncher(HyphaSettings settings, NodeBeans beans, ObjectProvider<HyphaCustomizer> customizers)
+        implements NodeLauncher {
+    @Override
+    public DistributedRuntime launch() {
+        beans.checkProcessed();
+        return ConfiguredRuntime.start(settings.config(), this::local, this::cluster);
+    }
+
+    private void local(LocalRuntimeBuilder runtime) {
+        beans.addTo(runtime);
+        customizers.orderedStream().forEach(each -> each.customizeLocal(runtime));
+    }
+
+    private void cluster(ClusterRuntimeBuilder node) {
+        beans.addTo(node, !settings.config().identity().client());
+        if (!settings.failFast()) {
+            node.connectInBackground();
+        }
+        customizers.orderedStream().forEach(each -> each.customize(node));
+    }
+}

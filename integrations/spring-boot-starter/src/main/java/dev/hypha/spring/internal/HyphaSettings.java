@@ -1,0 +1,18 @@
+package dev.hypha.spring.internal;
+
+import dev.hypha.cluster.ClusterConfig;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/// The checked properties below `hypha`.
+///
+/// @param config those that every runtime has
+/// @param failFast whether the application's start fails if the node does not become ready
+public record HyphaSettings(ClusterConfig config, boolean failFast) {
+    /// Reads the properties, and throws a [dev.hypha.cluster.ConfigException] with all their mistakes.
+    public static HyphaSettings of(ConfigurableEnvironment environment) {
+        return new HyphaSettings(
+                new PropertyReader(environment).read(),
+                Binder.get(environment).bind("hypha.fail-fast", Boolean.class).orElseGet(() -> false));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.hypha.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The code that users copy compiles.
+class GuideTest {
+    private static final String HEADER = """
+            package guide;
+            import static org.junit.jupiter.api.Assertions.*;
+            import dev.hypha.*;
+            import dev.hypha.annotations.*;
+            import dev.hypha.spring.test.*;
+            import dev.hypha.testkit.cluster.*;
+            import org.junit.jupiter.api.*;
+            import org.springframework.beans.factory.annotation.*;
+            import org.springframework.boot.test.context.*;
+            import org.springframework.stereotype.*;
+            import org.springframework.web.bind.annotation.*;
+            """;
+
+    @Test
+    void theGuideAndTheShopCompile(@TempDir Path folder) throws IOException {
+        String blocks = Pattern.compile("(?s)```java(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs/spring-boot.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+        Path guide = Files.writeString(folder.resolve("Guide.java"), HEADER + blocks);
+        List<String> arguments = new ArrayList<>(List.of("-proc:full", "-d", folder.toString(), guide.toString()));
+        try (Stream<Path> files = Files.walk(Path.of("src/shop/src"))) {
+            files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
+        }
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));
+        assertTrue(Files.exists(folder.resolve("guide/ShopTest.class")));
+    }
+}

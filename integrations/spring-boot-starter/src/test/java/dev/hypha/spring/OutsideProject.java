@@ -1,0 +1,69 @@
+package dev.hypha.spring;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A copy of a Maven project outside the checkout. It installs into a scratch repository, and only reads the user's.
+record OutsideProject(Path folder, Path repository) {
+    static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+
+    static OutsideProject copyOf(Path sources, Path scratch) throws IOException {
+        OutsideProject project =
+                new OutsideProject(Files.createTempDirectory(scratch, "project"), scratch.resolve("repository"));
+        copy(sources, project.folder);
+        return project;
+    }
+
+    static void copy(Path from, Path to) throws IOException {
+        if (!Files.isDirectory(from)) {
+            Files.copy(from, to);
+        } else if (!Set.of("target", "node_modules", ".git")
+                .contains(from.getFileName().toString())) {
+            Files.createDirectories(to);
+            try (Stream<Path> children = Files.list(from)) {
+                for (Path child : children.toList()) {
+                    copy(child, to.resolve(child.getFileName()));
+                }
+            }
+        }
+    }
+
+    void editPom(String pattern, String replacement) throws IOException {
+        Path pom = folder.resolve("pom.xml");
+        Matcher found = Pattern.compile(pattern, Pattern.DOTALL).matcher(Files.readString(pom));
+        assertTrue(found.find(), pattern);
+        Files.writeString(pom, found.replaceFirst(replacement));
+    }
+
+    String maven(String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                CHECKOUT.resolve("mvnw").toString(),
+                "-B",
+                "-ntp",
+                "-Dmaven.repo.local=" + repository,
+                "-Dmaven.repo.local.tail=" + System.getProperty("starter.repository")));
+        command.addAll(List.of(arguments));
+        try (Program maven = Program.start(folder, command)) {
+            return maven.endsWith(0);
+        }
+    }
+
+    Program run(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-jar",
+                "target/shop.jar",
+                "--server.port=0"));
+        command.addAll(List.of(arguments));
+        return Program.start(folder, command);
+    }
+}
