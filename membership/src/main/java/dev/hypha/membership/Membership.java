@@ -49,6 +49,7 @@ public final class Membership {
     private final Judge judge;
     private final Prober prober;
     private final Synchronizer synchronizer;
+    private final Introductions introductions;
     private final RandomGenerator random;
     private boolean running;
     private long nextGossipMillis = Long.MAX_VALUE;
@@ -71,6 +72,7 @@ public final class Membership {
         judge = new Judge(roster, news, detector, health);
         prober = new Prober(options, roster, random, sender, detector, health);
         synchronizer = new Synchronizer(options, roster, random, sender);
+        introductions = new Introductions(roster, news, sender);
     }
 
     /// The cluster as this node knows it.
@@ -216,6 +218,7 @@ public final class Membership {
             return;
         }
         boolean wasDead = before != null && before.status() == Status.DEAD;
+        introductions.before(from, packet);
         boolean objecting = applyClaims(from, packet, nowMillis);
         if (isSuperseded()) {
             return;
@@ -225,6 +228,7 @@ public final class Membership {
             synchronizer.returned(sender, nowMillis);
         }
         answer(from, packet, objecting, nowMillis);
+        introductions.after(from, packet);
     }
 
     /// Reads a packet, and skips descriptions that [#applyClaims] would ignore. While many nodes join at the same
