@@ -18,6 +18,9 @@ final class Introductions {
     private final Roster roster;
     private final News news;
     private final PacketSender sender;
+    /// The nodes that have exchanged states with this one. Others have joined elsewhere, and need no introduction.
+    private final Set<NodeId> partners = new LinkedHashSet<>();
+
     private final Set<Row> waiting = new LinkedHashSet<>();
     /// The node whose full state is arriving, possibly in several packets.
     private @Nullable NodeId source;
@@ -32,13 +35,18 @@ final class Introductions {
 
     /// Before a packet is applied: notes who is known so far, if the packet brings unknown members.
     void before(NodeId from, Packet packet) {
-        if (!isFullState(packet) || roster.size() > FEW || !bringsMembers(from, packet)) {
+        if (!isFullState(packet) || roster.size() > FEW) {
+            return;
+        }
+        partners.removeIf(id -> roster.row(id) == null);
+        partners.add(from);
+        if (!bringsMembers(from, packet)) {
             return;
         }
         source = from;
         sizeBefore = roster.size();
         for (Row row : roster.all()) {
-            if (row != roster.self() && row.status().isPresent() && !row.id().equals(from)) {
+            if (partners.contains(row.id()) && !row.id().equals(from)) {
                 waiting.add(row);
             }
         }
