@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.membership.MembershipOptions;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URL;
@@ -295,6 +296,7 @@ class OwnFunctionsTest {
                             .node(name)
                             .listen("tcp://127.0.0.1:0")
                             .peers(peers)
+                            .membership(MembershipOptions.DEFAULT.withJoinJitterMillis(0))
                             .connectTimeout(Duration.ofMinutes(2))
                             .start());
         }

@@ -1,5 +1,6 @@
 package dev.hypha.compatibility;
 
+import dev.hypha.testkit.internal.SharedClasses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,14 +95,12 @@ record Program(String name, List<Path> classPath) {
 
     /// Starts any class with a `main` method, with additional environment variables.
     Running run(Map<String, String> variables, String main, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = SharedClasses.java(classPath);
+        command.addAll(List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                ClassPath.text(classPath),
                 main));
         command.addAll(arguments);
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
