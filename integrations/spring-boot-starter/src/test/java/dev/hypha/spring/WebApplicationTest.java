@@ -144,6 +144,8 @@ class WebApplicationTest {
 
     @Test
     void actuatorHasTheNumbersOfHyphasOwnEndpoint() throws Exception {
+        // This series ends when the worker is there.
+        Eventually.await(() -> get("/actuator/prometheus").body(), text -> text.contains("state=\"connecting\""));
         try (var _ = worker().start()) {
             for (int i = 0; i < 7; i++) {
                 assertEquals("worker", get("/where").body());

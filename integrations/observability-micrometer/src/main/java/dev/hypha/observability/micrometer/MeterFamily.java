@@ -30,11 +30,19 @@ final class MeterFamily {
         this.readNanos = System.nanoTime() - FRESH_NANOS;
     }
 
-    /// Registers meters for attributes that appear for the first time.
+    /// Registers meters for attributes that appear for the first time. Removes those without a value, whose NaN would
+    /// spoil every sum over the metric.
     synchronized void look() {
-        for (Attributes each : fresh().keySet()) {
+        Map<Attributes, Double> current = fresh();
+        for (Attributes each : current.keySet()) {
             meters.computeIfAbsent(each, this::meter);
         }
+        meters.forEach((attributes, meter) -> {
+            if (!current.containsKey(attributes)) {
+                registry.remove(meter);
+            }
+        });
+        meters.keySet().retainAll(current.keySet());
     }
 
     private synchronized Map<Attributes, Double> fresh() {
