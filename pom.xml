@@ -45,6 +45,7 @@
     <module>integrations/observability-prometheus</module>
     <module>integrations/observability-sdk</module>
     <module>integrations/observability-micrometer</module>
+    <module>integrations/spring-boot-starter</module>
     <module>console</module>
     <module>libraries/text</module>
     <module>libraries/jobs</module>

@@ -301,6 +301,7 @@ if one fails. The build runs short forms of them. All together take about an hou
                   streams
   kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit
                   streams with Kafka and PostgreSQL
+  spring          a Spring Boot project outside the checkout: SIGTERM, tests, and the order of processors
 END
 }
 
