@@ -48,7 +48,7 @@ public final class RowFields {
     /// @throws NumberFormatException if it is no number, or ambiguous; the message continues after a field's name
     public String withPoint(String field) {
         String number = Texts.trimmed(field);
-        Decimals.alone(number, decimal, separator);
+        var _ = Decimals.alone(number, decimal, separator);
         return number.replace(',', '.');
     }
 

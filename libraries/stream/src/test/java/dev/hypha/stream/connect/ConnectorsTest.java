@@ -101,9 +101,17 @@ class ConnectorsTest {
 
     @Test
     void aJobFileGetsAllMistakesOfItsConnectors() {
-        String yaml =
-                "kind: stream\nname: a\nsources:\n  a: {type: csv, path: ~/a, encoding: utf-9}\n  b: {type: text, path: b, pattern: '['}\n"
-                        + "  c: {type: socket}\nsinks:\n  d: {type: files, path: d, format: xml}\n  e: {type: topic, topic: a b}\n";
+        String yaml = """
+                kind: stream
+                name: a
+                sources:
+                  a: {type: csv, path: ~/a, encoding: utf-9}
+                  b: {type: text, path: b, pattern: '['}
+                  c: {type: socket}
+                sinks:
+                  d: {type: files, path: d, format: xml}
+                  e: {type: topic, topic: a b}
+                """;
         String message = assertThrows(
                         StreamException.class, () -> StreamSpec.parse(yaml).dryRun())
                 .getMessage();

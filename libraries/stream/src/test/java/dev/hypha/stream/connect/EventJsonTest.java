@@ -95,8 +95,8 @@ class EventJsonTest {
 
     @Test
     void whatIsWrittenIsReadAgain() {
-        Order order = read(
-                "\uFEFF{'id':7.0,'unknown':[{}],'size':null,'rate':'NaN','sum':0.10,'views':[{'page':'\\n','user':1,'at':0}]}");
+        Order order = read("\uFEFF{'id':7.0,'unknown':[{}],'size':null,'rate':'NaN','sum':0.10,"
+                + "'views':[{'page':'\\n','user':1,'at':0}]}");
         assertEquals(Optional.of(new BigDecimal("0.10")), order.sum());
         assertEquals(order, read(new String(json.write(order), UTF_8)));
     }
