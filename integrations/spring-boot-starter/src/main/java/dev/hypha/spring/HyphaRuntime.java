@@ -18,7 +18,8 @@ public interface HyphaRuntime extends DistributedRuntime {
     /// @return empty in mode `local`
     Optional<ClusterRuntime> cluster();
 
-    /// Explains why the application should get no new work. It does not use the network, and works before the start.
+    /// Explains why the application should get no new work. It does not use the network, and works before the
+    /// start.
     ///
     /// @return a text for people, or empty if the node is ready
     Optional<String> whyNotReady();

@@ -7,6 +7,9 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 
 /// Ratis' gRPC transport with the node's security. Ratis creates it by its class name.
 final class PeerRpc implements RpcType {
@@ -27,6 +30,11 @@ final class PeerRpc implements RpcType {
     public RpcFactory newFactory(Parameters parameters) {
         PeerGuard guard = parameters.get(GUARD, PeerGuard.class);
         return new GrpcFactory(parameters) {
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+                return new ResendingAppender(server, leader, follower);
+            }
+
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 GrpcServicesImpl.Builder services = GrpcServicesImpl.newBuilder()
