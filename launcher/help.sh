@@ -297,7 +297,7 @@ if one fails. The build runs short forms of them. All together take about an hou
                   groups, members and certificates
   driverKilled, driverPaused, planPaused, planCancelled, planFailed, plansOfThreeNodes, consumerKilled, nodesAreReplaced
                   rollouts
-  streamKilled, blockedSink, distinctKeys, largeWindow
+  streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams
   kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit
                   streams with Kafka and PostgreSQL

@@ -35,7 +35,7 @@ class FilesTrialTest {
     Path folder;
 
     @Test
-    void theStateStaysSmallAndOldFilesMayStillGrow() throws IOException {
+    void filesNeedLittleStateAndOldOnesMayStillGrow() throws IOException {
         int files = FULL ? 100_000 : 2000;
         for (int file = 0; file < files; file++) {
             Files.writeString(folder.resolve("f" + file), file + "x".repeat(100) + "\n");
@@ -60,7 +60,7 @@ class FilesTrialTest {
     }
 
     @Test
-    void aJobCountsAllLines() throws Exception {
+    void filesAreCountedCompletely() throws Exception {
         int lines = FULL ? 20_000_000 : 24_000;
         for (int file = 0; file < 12; file++) {
             try (var out = Files.newBufferedWriter(folder.resolve(file + ".jsonl"))) {
@@ -90,7 +90,7 @@ class FilesTrialTest {
     }
 
     @Test
-    void rotationsThatRaceWithTheReadersLoseAndRepeatNothing() throws Exception {
+    void filesThatRotateDuringReadsLoseAndRepeatNothing() throws Exception {
         for (int run = 0; run < (FULL ? 150 : 3); run++) {
             Path home = Files.createDirectory(folder.resolve("run" + run));
             Readers<String> readers = new Readers<>(TextLines.in(home), String.class, 2);

@@ -50,7 +50,7 @@ class KilledSinkTrialTest {
     }
 
     @Test
-    void resultsAreWholeAndOnceThoughAConsumerTakesTheFiles() throws Exception {
+    void filesOfAKilledSinkAreWholeAndOnceThoughAConsumerTakesThem() throws Exception {
         Path published = Files.createDirectory(folder.resolve("published"));
         List<String> taken = new ArrayList<>();
         long last = 0;

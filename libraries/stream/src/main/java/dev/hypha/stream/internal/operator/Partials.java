@@ -13,6 +13,7 @@ import java.util.TreeMap;
 /// than a rare one. If keys hardly repeat, the search for them is left out for a while.
 final class Partials {
     private static final int WEIGHT_MAX = 1 << 18;
+    private static final int OBJECT_KEYS_MAX = 1 << 16;
     private static final int UNSEARCHED_FLUSHES = 15;
 
     private record Pane(long start, long end, Keys.Index index) {}
@@ -55,7 +56,7 @@ final class Partials {
         cells.add(batch, slots);
         sample.take(batch.size(), row -> keys.key(slots[row]));
         events += batch.size();
-        if (cells.weight() >= WEIGHT_MAX) {
+        if (cells.weight() >= WEIGHT_MAX || (keys instanceof ObjectKeys && keys.size >= OBJECT_KEYS_MAX)) {
             flush();
         }
     }

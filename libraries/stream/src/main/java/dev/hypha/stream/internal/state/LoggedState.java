@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Logs the changes of a worker's state, so that a checkpoint only stores those. It stores a full copy instead when the
 /// changes have outgrown the last one. The format does not depend on the store, or on the number of workers.
 public final class LoggedState implements StateStore {
-    private static final long LOG_BYTES_MAX = 64 << 20;
+    private static final long LOG_BYTES_MAX = 32 << 20;
     private static final int LOGS_MAX = 200;
 
     private final StateStore store;

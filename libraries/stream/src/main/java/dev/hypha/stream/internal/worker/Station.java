@@ -44,7 +44,9 @@ final class Station implements StepContext {
         this.step = step;
         this.shift = shift;
         this.stateId = step.stateId();
-        this.mail = Stream.generate(ByteWriter::new).limit(shift.seat.workers()).toArray(ByteWriter[]::new);
+        this.mail = Stream.generate(() -> new ByteWriter().flag(false))
+                .limit(shift.seat.workers())
+                .toArray(ByteWriter[]::new);
     }
 
     void operate(Operator created) {
@@ -107,8 +109,12 @@ final class Station implements StepContext {
         return bytes;
     }
 
+    /// The mail for a worker. Its first byte is reserved for the flag.
     byte[] takeMail(int worker, boolean flag) {
-        return new ByteWriter().flag(flag).drain(mail[worker]).take();
+        byte[] bytes = mail[worker].take();
+        bytes[0] = (byte) (flag ? 1 : 0);
+        mail[worker].flag(false);
+        return bytes;
     }
 
     Report.OfStep report() {

@@ -173,7 +173,6 @@ public final class Worker implements AutoCloseable {
         List<ByteReader> readers = mail.stream().map(ByteReader::new).toList();
         for (ByteReader in : readers) {
             isUnfinished |= in.flag();
-            in.length();
         }
         Station station = stages.get(stage);
         station.perform(() -> {
