@@ -52,8 +52,8 @@ final class Postgres {
 
     /// Leaves only an empty table `views`.
     static void reset() throws SQLException {
-        sql(
-                "DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE views (page text, \"user\" bigint, at timestamptz)");
+        sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE views"
+                + " (page text, \"user\" bigint, at timestamptz)");
     }
 
     /// Runs statements, and returns the first column of a query.

@@ -67,8 +67,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     @Test
     void anUpsertKeepsTheLastCountOfEachWindow() throws Exception {
-        Postgres.sql(
-                "CREATE TABLE counts (id serial, key text, window_start timestamp, \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
+        Postgres.sql("CREATE TABLE counts (id serial, key text, window_start timestamp,"
+                + " \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
         DataType<Count<String, Window>> type =
                 DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
         PostgresSink<Count<String, Window>> sink = into("Counts");
@@ -111,8 +111,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
                         "\\\0\\u0000")));
         assertEquals(
                 List.of("12345678901234567890.10 NaN b,c t / 2026-10-01 00:00:00 \\\ufffd\\u0000"),
-                Postgres.sql(
-                        "SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL, nested->>'page', month, took, note) FROM mixed"));
+                Postgres.sql("SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL,"
+                        + " nested->>'page', month, took, note) FROM mixed"));
         write(into("raw"), DataType.of(byte[].class), List.of(new byte[] {0, -1}));
         assertEquals(List.of("\\x00ff"), Postgres.sql("SELECT value::text FROM raw"));
     }
@@ -168,8 +168,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
             assertThrows(IOException.class, () -> away.open(context(0)));
         }
         try (var lane = sink().openTransactions(context(0))) {
-            Postgres.sql(
-                    "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE application_name = 'hypha-stream'");
+            Postgres.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
+                    + " WHERE application_name = 'hypha-stream'");
             assertThrows(IOException.class, () -> lane.publish(1, ONE));
         }
     }

@@ -9,6 +9,7 @@ import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import dev.hypha.stream.connect.Generator;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +32,7 @@ class PostgresTrialTest {
                         .start()) {
             for (int cut = 0; cut < cuts; cut++) {
                 job.resume();
-                proxy.planned.add(CommitCutter.Cut.values()[cut % 3]);
+                proxy.planned.add(List.of(CommitCutter.Cut.values()).get(cut % 3));
                 while (proxy.done.size() == cut && !job.progress().phase().isEnd()) {
                     Thread.sleep(10);
                 }

@@ -38,8 +38,8 @@ class SettingsTest {
 
     @Test
     void aJobFileIsCheckedWithoutAServer() {
-        check(
-                "url: 'postgres://localhost/a', username: b, password_file: c, key: 'd, e', columns: {d: page, e: at}, timeout: 5s");
+        check("url: 'postgres://localhost/a', username: b, password_file: c, key: 'd,"
+                + " e', columns: {d: page, e: at}, timeout: 5s");
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 final class BufferedPartition<T> implements Source.Partition<T> {
     private static final long BYTES_MAX = 4 << 20;
     private static final long BYTES_OF_A_RECORD = 160;
+    private static final long YIELD_NANOS = 20_000;
 
     /// Fetched records. `next` also lies behind the aborted records and the ends of transactions that follow them.
     private record Batch(List<ConsumerRecord<byte[], byte[]>> records, long next, long bytes) {}
@@ -100,7 +102,7 @@ final class BufferedPartition<T> implements Source.Partition<T> {
         }
         Supply supply = supply();
         if (batch == null && supply == Supply.MORE) {
-            Thread.yield(); // the worker asks again at once, and the fetcher may need the processor
+            LockSupport.parkNanos(YIELD_NANOS); // the worker asks again at once, and would slow the fetcher down
         }
         return supply;
     }

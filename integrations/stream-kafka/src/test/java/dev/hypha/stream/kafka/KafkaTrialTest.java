@@ -82,7 +82,7 @@ class KafkaTrialTest {
         Random random = new Random(seed);
         int kills = Broker.IS_TRIAL ? 50 : 2;
         for (int kill = 0; kill < kills; kill++) {
-            killAt(Moment.values()[(kill + 2) % 4], random.nextInt(3), 1 + random.nextInt(3), 5000);
+            killAt(List.of(Moment.values()).get((kill + 2) % 4), random.nextInt(3), 1 + random.nextInt(3), 5000);
         }
         try (var store = FileCheckpointStore.open(folder.resolve("store"));
                 RunningStream job = StreamJob.of(Jobs.COPY)
