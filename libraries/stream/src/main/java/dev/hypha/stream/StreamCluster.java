@@ -144,10 +144,19 @@ public final class StreamCluster {
     /// needed after all nodes were down at once.
     public static void startMaster(DistributedRuntime runtime, String store, Map<String, String> options)
             throws InterruptedException {
-        ask(() -> {
-            new MasterClient(runtime, StreamKind.STREAM).ensure(new StoreSettings(store, options), PATIENCE);
-            return true;
+        MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
+        StoreSettings wanted = new StoreSettings(store, options);
+        Optional<StoreSettings> other = ask(() -> {
+            master.ensure(wanted, PATIENCE);
+            return master.look().leader().map(MasterClient.Leader::settings).filter(used -> !used.equals(wanted));
         });
+        if (other.isPresent()) {
+            throw new StreamException(
+                    StreamException.Kind.REQUEST,
+                    "the master of streams already keeps its records in "
+                            + other.get().text() + ", not in " + wanted.text()
+                            + "; to change that, stop all nodes, and start a master before the first job");
+        }
     }
 
     /// The node that has the master of streams, if one answers.

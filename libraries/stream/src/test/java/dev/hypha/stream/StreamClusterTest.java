@@ -100,8 +100,10 @@ class StreamClusterTest {
             job.resume(spec -> spec.workers(workers));
             feed(workers);
         }
+        Eventually.await(job::status, it -> it.progress().published() == 100);
         job.cancel();
-        assertEquals(job.awaitRest().progress().checkpoint(), job.savepoint("last"));
+        long saved = job.awaitRest().progress().checkpoint();
+        assertEquals(saved, job.savepoint("last"));
         assertEquals(
                 List.of(StreamPreview.Verdict.FITS, StreamPreview.Verdict.REFUSED, StreamPreview.Verdict.NEW),
                 StreamCluster.dryRun(cluster.client(), spec("m")).states().stream()
@@ -119,6 +121,16 @@ class StreamClusterTest {
                 StreamCluster.submit(cluster.client(), spec("n").from("last")).id());
         feed(2);
         finish();
+        // The sink now has results that came after the savepoint.
+        StreamCluster.submit(cluster.client(), spec("n").from("last"));
+        assertContains("--accept-duplicates " + saved, assertThrows(StreamException.class, job::join));
+        job.resume(spec -> spec.acceptDuplicatesFrom(saved));
+        job.join();
+        assertEquals(300, TestParts.SINKS.get(folder.toString()).received().size());
+        assertContains(
+                "already keeps its records",
+                assertThrows(
+                        StreamException.class, () -> StreamCluster.startMaster(cluster.client(), "memory", Map.of())));
         job.deleteSavepoint("last");
         assertEquals(List.of(), job.savepoints());
     }
