@@ -65,7 +65,8 @@ record Marker(Topic topic, String lane) {
                 }
                 idle = records.nextOffsets().isEmpty() ? idle + 1 : 0;
                 if (idle == IDLE_POLLS_MAX) {
-                    throw new IOException(topic + " does not answer, or has an open transaction of another writer");
+                    throw new IOException(topic + " does not answer, or has an open transaction;"
+                            + " if that lasts, look for it with kafka-transactions.sh find-hanging");
                 }
             }
         }

@@ -26,6 +26,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /// A real broker on loopback, in a JVM that can be killed. All tests share it, as it takes seconds to start.
+///
+/// The controller has its own JVM, so that it notices the broker's absence. If both restart together, the broker may
+/// abort a transaction just as its partitions lose their leader, and then leaves it open for ever (KAFKA-20734).
 final class Broker {
     static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
@@ -36,6 +39,7 @@ final class Broker {
     final String loginAddress = "127.0.0.1:" + FreePorts.next();
     final KafkaCluster cluster = KafkaCluster.at(address);
     private final Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "broker");
+    private final Jvm controller;
     private Jvm jvm;
 
     static synchronized Broker running() throws Exception {
@@ -47,13 +51,26 @@ final class Broker {
     }
 
     private Broker() throws IOException {
+        int controllerPort = FreePorts.next();
+        Path settings = Files.writeString(
+                folder.resolve("controller.properties"), """
+                process.roles=controller
+                node.id=2
+                listeners=CONTROLLER://127.0.0.1:%s
+                controller.listener.names=CONTROLLER
+                controller.quorum.voters=2@127.0.0.1:%1$s
+                broker.heartbeat.interval.ms=500
+                broker.session.timeout.ms=3000
+                log.dirs=%2$s
+                """.formatted(controllerPort, folder.resolve("metadata")));
+        controller = Jvm.start(folder.resolve("controller.log"), Broker.class, settings);
         Files.writeString(folder.resolve("server.properties"), """
-                process.roles=broker,controller
+                process.roles=broker
                 node.id=1
-                listeners=PLAINTEXT://%s,SASL_PLAINTEXT://%s,CONTROLLER://127.0.0.1:%s
+                listeners=PLAINTEXT://%s,SASL_PLAINTEXT://%s
                 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
                 controller.listener.names=CONTROLLER
-                controller.quorum.voters=1@127.0.0.1:%3$s
+                controller.quorum.voters=2@127.0.0.1:%3$s
                 sasl.enabled.mechanisms=PLAIN
                 listener.name.sasl_plaintext.plain.sasl.jaas.config=%4$s user_ali="sesame";
                 log.dirs=%5$s
@@ -66,10 +83,10 @@ final class Broker {
                 transaction.state.log.min.isr=1
                 transaction.abort.timed.out.transaction.cleanup.interval.ms=%6$s
                 """.formatted(
-                address, loginAddress, FreePorts.next(), LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
+                        address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
     }
 
-    /// Formats the folder with the features of the release, and runs the broker.
+    /// Formats the folder with the features of the release, and runs a server.
     public static void main(String[] arguments) {
         Jvm.endWithParent();
         System.setProperty("org.slf4j.simpleLogger.log.kafka.server.KafkaRaftServer", "info");
@@ -82,7 +99,7 @@ final class Broker {
     void start() throws Exception {
         if (jvm == null || !jvm.process().isAlive()) {
             jvm = Jvm.start(folder.resolve("broker.log"), Broker.class, folder.resolve("server.properties"));
-            until(() -> jvm.hasPrinted("Kafka Server started"));
+            until(() -> controller.hasPrinted("Kafka Server started") && jvm.hasPrinted("Kafka Server started"));
         }
     }
 
