@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Chooses the checkpoint from which a job continues, and compares its state with the program.
 public final class Resumption {
@@ -28,9 +29,14 @@ public final class Resumption {
     /// @param base the checkpoint or savepoint
     /// @param committed the number before that of the next checkpoint
     /// @param kept the labels of the steps whose state is restored
-    /// @param verifies whether sinks must confirm that they have published nothing later
+    /// @param unverified the histories in which sinks must have published nothing later, with their numbers of
+    ///     workers
     public record Point(
-            Checkpoint base, Checkpoint.History history, long committed, Set<String> kept, boolean verifies) {}
+            Checkpoint base,
+            Checkpoint.History history,
+            long committed,
+            Set<String> kept,
+            Map<String, Integer> unverified) {}
 
     private final Job job;
     private final Map<Long, String> damaged = new HashMap<>();
@@ -116,7 +122,13 @@ public final class Resumption {
                         .filter(state -> state.verdict() == Verdict.FITS)
                         .map(State::name)
                         .collect(Collectors.toSet()),
-                job.isExactlyOnce() && base.number() > 0 && !consents);
+                Stream.of(base, own)
+                        .filter(each -> job.isExactlyOnce() && each.number() > 0 && !consents)
+                        .collect(Collectors.toMap(
+                                each -> each.history().id(),
+                                each -> each.shares().size(),
+                                Math::max,
+                                TreeMap::new)));
     }
 
     private Optional<Checkpoint> load(long number) {

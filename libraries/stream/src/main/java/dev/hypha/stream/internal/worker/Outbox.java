@@ -38,18 +38,13 @@ final class Outbox implements Operator, Closeable {
         this.step = step;
         this.seat = seat;
         this.codec = write.codec();
-        this.lane = lane(seat.launch().point().history(), seat.worker());
-        int unverified = seat.launch().point().verifies()
-                ? Math.max(seat.workers(), seat.base().shares().size())
-                : 0;
-        this.publisher = new Publisher(
-                step,
-                seat,
-                lane,
-                IntStream.range(0, unverified)
-                        .mapToObj(worker -> lane(seat.base().history(), worker))
-                        .filter(this::owns)
-                        .toList());
+        this.lane = lane(seat.launch().point().history().id(), seat.worker());
+        List<String> unverified = seat.launch().point().unverified().entrySet().stream()
+                .flatMap(history -> IntStream.range(0, Math.max(seat.workers(), history.getValue()))
+                        .mapToObj(worker -> lane(history.getKey(), worker)))
+                .filter(this::owns)
+                .toList();
+        this.publisher = new Publisher(step, seat, lane, unverified);
         if (seat.restores(step)) {
             seat.base()
                     .unpublished()
@@ -66,8 +61,8 @@ final class Outbox implements Operator, Closeable {
         }
     }
 
-    private String lane(Checkpoint.History history, int worker) {
-        return history.id() + "." + step.name() + "." + worker;
+    private String lane(String history, int worker) {
+        return history + "." + step.name() + "." + worker;
     }
 
     private boolean owns(String other) {
