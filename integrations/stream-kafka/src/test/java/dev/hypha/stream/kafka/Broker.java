@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /// A real broker on loopback, in a JVM that can be killed. All tests share it, as it takes seconds to start.
 ///
 /// The controller has its own JVM, so that it notices the broker's absence. If both restart together, the broker may
-/// abort a transaction just as its partitions lose their leader, and then leaves it open for ever (KAFKA-20734).
+/// abort a transaction just as its partitions lose their leader, and then leaves it open for ever.
 final class Broker {
     static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
