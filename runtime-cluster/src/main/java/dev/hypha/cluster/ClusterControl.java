@@ -10,6 +10,7 @@ import dev.hypha.core.Node;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.discovery.DiscoveryProblem;
 import dev.hypha.membership.Member;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.membership.Standing;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.transport.Endpoint;
@@ -47,14 +48,20 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
     private @Nullable Discovery discovery;
 
     /// @param superseded runs when another process has taken the node's name; must not wait
-    ClusterControl(Node node, Member self, Set<Endpoint> peers, ClusterStart.Society society, Runnable superseded) {
+    ClusterControl(
+            Node node,
+            Member self,
+            Set<Endpoint> peers,
+            MembershipOptions times,
+            QuorumGuard quorum,
+            Runnable superseded) {
         this.superseded = superseded;
         this.node = node;
         this.self = self;
         this.facts = self.facts();
         this.neighbours = new Neighbours(node.peers(), peers);
-        this.membership = new ClusterMembership(self, society.times(), node.gossip(), this);
-        this.quorum = new QuorumGuard(node, society);
+        this.membership = new ClusterMembership(self, times, node.gossip(), this);
+        this.quorum = quorum;
         this.events = new ClusterEvents(node.id().name());
     }
 

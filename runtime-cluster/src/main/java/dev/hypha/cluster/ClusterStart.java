@@ -161,7 +161,7 @@ record ClusterStart(
         Node node;
         try {
             store = checkpoints == null ? null : checkpoints.get();
-            node = Node.start(new NodeSpec(
+            node = Node.startUnready(new NodeSpec(
                     identity,
                     known,
                     codec.apply(known),
@@ -187,13 +187,18 @@ record ClusterStart(
         });
         @Nullable ClusterControl control = null;
         try {
+            QuorumGuard quorum = new QuorumGuard(node, society);
+            if (identity.runsCalls()) {
+                quorum.fenceUntilFirstView();
+            }
             List<NodeService> configured = startServices(node, services);
             @Nullable Endpoint endpoint = wires.listen() == null ? null : node.listen(wires.listen());
             control = new ClusterControl(
                     node,
                     self(endpoint, node.startedAtMillis()),
                     new HashSet<>(wires.peers()),
-                    society,
+                    society.times(),
+                    quorum,
                     operations::leaveSuperseded);
             node.farewell(control::leave);
             control.start(CombinedDiscovery.of(wires.discovery()));
@@ -212,6 +217,7 @@ record ClusterStart(
             ClusterRuntime runtime = new ClusterRuntime(node, control, endpoint, kept, this);
             operations.operateOn(runtime);
             configured.forEach(each -> each.ready(runtime));
+            node.ready();
             return runtime;
         } catch (RuntimeException e) {
             node.kill();

@@ -12,11 +12,23 @@ import java.util.Optional;
 final class QuorumGuard {
     private final Node node;
     private final QuorumPolicy policy;
+    private final boolean needsOthers;
+    private boolean awaitsView;
     private boolean fenced;
 
     QuorumGuard(Node node, ClusterStart.Society society) {
         this.node = node;
         this.policy = policy(society);
+        this.needsOthers = society.clusterSize() > 1
+                && (society.fencing() == FencingPolicy.AUTO || society.fencing() == FencingPolicy.QUORUM);
+    }
+
+    /// Fences a node that has no quorum alone. Called before it listens, because the first view can take seconds.
+    void fenceUntilFirstView() {
+        if (needsOthers) {
+            awaitsView = true;
+            node.fence("it has not met the other nodes yet", FencePolicy.IDEMPOTENT_ONLY);
+        }
     }
 
     private static QuorumPolicy policy(ClusterStart.Society society) {
@@ -34,6 +46,10 @@ final class QuorumGuard {
     /// @return the node's new standing, if it has changed
     Optional<Standing> weigh(ClusterView view) {
         Optional<String> reason = policy.fenced(view);
+        if (awaitsView && reason.isEmpty()) {
+            node.unfence();
+        }
+        awaitsView = false;
         if (reason.isPresent() == fenced) {
             return Optional.empty();
         }

@@ -17,12 +17,15 @@ import dev.hypha.Placement;
 import dev.hypha.Taint;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.membership.MembershipOptions;
+import dev.hypha.spi.NodeReadings;
+import dev.hypha.spi.RuntimeListener;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -218,6 +221,21 @@ final class ClusterFormationTest {
                 5,
                 first.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("a"))))
                         .join());
+    }
+
+    @Test
+    void nodeThatHasMetNobodyYetIsFenced() {
+        AtomicReference<NodeReadings> readings = new AtomicReference<>();
+        ClusterRuntime alone = start(ClusterRuntime.builder()
+                .listen("tcp://127.0.0.1:0")
+                .clusterSize(3)
+                .listener(new RuntimeListener() {
+                    @Override
+                    public void nodeStarted(NodeReadings started) {
+                        readings.set(started);
+                    }
+                }));
+        assertTrue(readings.get().fenced(), alone.view()::toString);
     }
 
     private ClusterRuntime sized(String name, ClusterRuntime... known) {

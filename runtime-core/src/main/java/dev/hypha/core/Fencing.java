@@ -28,8 +28,11 @@ final class Fencing {
     /// Raises the fence, and gives back the waiting calls that may not start any more.
     void raise(String reason, FencePolicy policy) {
         Fence raised = new Fence(node, reason, policy);
+        boolean before = isRaised();
         fence = raised;
-        events.report(self -> new RuntimeEvent.FenceChanged(self, true));
+        if (!before) {
+            events.report(self -> new RuntimeEvent.FenceChanged(self, true));
+        }
         int given = executions.giveBack(
                 each -> !policy.allows(each.function().traits(), each instanceof LocalExecution), raised.refusal());
         LOG.warn("node {} is fenced: {}; {} calls that waited were given back", node, reason, given);

@@ -59,7 +59,26 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param spec the settings and parts of the node
     /// @return the node
     public static Node start(NodeSpec spec) {
+        return start(spec, false);
+    }
+
+    /// Starts a node whose readings say `CONNECTING` until [#ready], so that probes do not find it ready before it
+    /// listens.
+    ///
+    /// @param spec what it consists of
+    /// @return the node
+    public static Node startUnready(NodeSpec spec) {
+        return start(spec, true);
+    }
+
+    /// Ends what [#startUnready] has begun.
+    public void ready() {
+        gauges.starting(false);
+    }
+
+    private static Node start(NodeSpec spec, boolean unready) {
         Node node = new Node(spec);
+        node.gauges.starting(unready);
         var unusedUntilClosed = node.parts.timers().everyMillis(NEWS_PERIOD_MILLIS, node::tick);
         SchedulerWatch.watch(node.parts);
         @Nullable Listeners listeners = node.parts.events().listeners();

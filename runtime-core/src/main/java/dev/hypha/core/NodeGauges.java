@@ -12,6 +12,7 @@ import java.util.Optional;
 final class NodeGauges implements NodeReadings {
     private final NodeParts node;
     private final NodeSpec spec;
+    private volatile boolean starting;
 
     NodeGauges(NodeParts node, NodeSpec spec) {
         this.node = node;
@@ -30,7 +31,12 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public NodeInfo.State state() {
-        return node.self().state();
+        NodeInfo.State state = node.self().state();
+        return starting && state == NodeInfo.State.ACTIVE ? NodeInfo.State.CONNECTING : state;
+    }
+
+    void starting(boolean still) {
+        starting = still;
     }
 
     @Override
