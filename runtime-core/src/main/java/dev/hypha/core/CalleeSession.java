@@ -21,6 +21,7 @@ import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,9 @@ final class CalleeSession implements FrameHandler {
     private final IdRing<RemoteExecution> executions = new IdRing<>();
     /// Calls whose CANCEL has arrived before them.
     private final Set<Long> earlyCancels = new HashSet<>();
+    /// The memory of calls whose chunks are still arriving.
+    private final Map<Long, CallMemory.Share> arriving = new HashMap<>();
+
     private final CallNumbers numbers = new CallNumbers();
     private @Nullable RemoteExecution starting;
     private List<RemoteExecution> startingMore = new ArrayList<>();
@@ -112,11 +116,51 @@ final class CalleeSession implements FrameHandler {
         }
     }
 
-    private void onSpawn(IncomingFrame frame) {
-        long id = frame.id();
+    @Override
+    public boolean acceptsLarge(byte type, long id, long size) {
+        if (type != FrameType.SPAWN) {
+            return true;
+        }
+        CallMemory.@Nullable Share share = node.executions().memory().reserve(size);
+        if (share != null) {
+            arriving.put(id, share);
+        }
+        return share != null;
+    }
+
+    @Override
+    public void onSkipped(long id, long size) {
+        arrive(id);
+        earlyCancels.remove(id);
+        Failure why = full();
+        node.events().callRefused("", why);
+        connection.send(new OutcomeFrame.Refusal(id, why));
+        connection.consumed(size);
+    }
+
+    private void arrive(long id) {
         if (!numbers.arrive(id)) {
             throw new WireException("HYP-WIRE-001 SPAWN " + id + " has come before");
         }
+    }
+
+    private Failure full() {
+        return new Failure.Rejected(node.id(), Duration.ofMillis(node.options().retryAfterMillis()));
+    }
+
+    private CallMemory.@Nullable Share takeShare(long id) {
+        return arriving.isEmpty() ? null : arriving.remove(id);
+    }
+
+    private void onSpawn(IncomingFrame frame) {
+        long id = frame.id();
+        if (frame.size() > INLINE_BYTES_MAX
+                && !arriving.containsKey(id)
+                && !acceptsLarge(frame.type(), id, frame.size())) {
+            onSkipped(id, frame.size()); // large, though it came in one piece
+            return;
+        }
+        arrive(id);
         WireReader body = frame.body();
         long functionId = body.readLong();
         long sequence = body.readLong();
@@ -143,6 +187,7 @@ final class CalleeSession implements FrameHandler {
         }
         RemoteExecution execution = new RemoteExecution(
                 this, function.descriptor(), id, sequence, options, arguments, Math.toIntExact(frame.size()));
+        execution.holds(takeShare(id));
         execution.arrived(options.trace());
         executions.put(id, execution);
         if (!earlyCancels.isEmpty() && earlyCancels.remove(id)) {
@@ -167,9 +212,7 @@ final class CalleeSession implements FrameHandler {
         switch (node.executions().admit(execution, options)) {
             case RUN -> startSoon(execution);
             case WAIT -> queued(execution);
-            case FULL ->
-                execution.refuse(new Failure.Rejected(
-                        node.id(), Duration.ofMillis(node.options().retryAfterMillis())));
+            case FULL -> execution.refuse(full());
             case SETTLED -> {
                 return;
             }
@@ -211,6 +254,10 @@ final class CalleeSession implements FrameHandler {
     }
 
     private void refuse(IncomingFrame frame, Failure failure) {
+        CallMemory.@Nullable Share share = takeShare(frame.id());
+        if (share != null) {
+            share.release();
+        }
         connection.send(new OutcomeFrame.Refusal(frame.id(), failure));
         connection.consumed(frame.size());
     }
@@ -355,6 +402,8 @@ final class CalleeSession implements FrameHandler {
     @Override
     public void onClosed(CloseReason reason) {
         closed = true;
+        arriving.values().forEach(CallMemory.Share::release);
+        arriving.clear();
         node.events().connectionClosed(connection, false);
         node.gossip().closed(connection);
         node.services().closed(connection);

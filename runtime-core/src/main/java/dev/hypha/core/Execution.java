@@ -223,7 +223,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         }
     }
 
-    private Failure failureOf(Throwable thrown) {
+    final Failure failureOf(Throwable thrown) {
         if (isStopping() || has(EXPIRED)) {
             return stopped(true, false);
         }

@@ -31,6 +31,7 @@ final class Executions {
 
     private final NodeId node;
     private final Gate gate;
+    private final CallMemory memory = CallMemory.ofThisJvm();
     private final Reservations reservations;
     private final LocalExecutions local;
     private final KeyedOutcomes keyedOutcomes = new KeyedOutcomes();
@@ -55,6 +56,10 @@ final class Executions {
 
     Gate gate() {
         return gate;
+    }
+
+    CallMemory memory() {
+        return memory;
     }
 
     Reservations reservations() {

@@ -43,6 +43,8 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     private @Nullable Object arguments;
     /// The credit that the frame used. It is given back when the call starts or ends.
     private int credit;
+    /// The memory of a large call. It is held until the outcome is sent, as results are often as large.
+    private CallMemory.@Nullable Share share;
 
     private @Nullable Future<?> deadlineTimer;
     /// The result, or an [OutgoingBody] that contains it in encoded form. No function can return an object of
@@ -120,6 +122,11 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         return taken;
     }
 
+    /// Takes over the memory that was reserved for the call, before the call is admitted.
+    void holds(CallMemory.@Nullable Share reserved) {
+        share = reserved;
+    }
+
     private void giveCreditBack() {
         int giving = credit;
         if (giving != 0) {
@@ -142,6 +149,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             } catch (RuntimeException e) {
                 encoded.close();
                 failure = OutcomeFrame.unencodable(function, e);
+            } catch (OutOfMemoryError e) { // the end is claimed, so nothing else would answer the caller
+                encoded.close();
+                failure = failureOf(e);
             }
         }
         recordEnd(failure);
@@ -186,6 +196,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     public void writeTo(FrameWriter out) {
+        if (share != null) {
+            out.whenSent(share::release);
+        }
         @Nullable Failure why = failure;
         if (why != null) {
             OutcomeFrame.writeFailure(callId, why, session.takesKinds(), out);
@@ -208,6 +221,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     public void dropped(CloseReason reason) {
+        if (share != null) {
+            share.release();
+        }
         if (result instanceof OutgoingBody encoded) {
             result = null;
             encoded.close();

@@ -10,6 +10,23 @@ public interface FrameHandler {
     ///     error
     void onFrame(IncomingFrame frame);
 
+    /// Decides whether to receive a frame that arrives in chunks. Called at its first chunk, before the frame takes
+    /// any memory. Unless the connection closes first, [#onFrame] or [#onSkipped] follows.
+    ///
+    /// @param type a constant of [FrameType]
+    /// @param id the call or channel it belongs to
+    /// @param size as [IncomingFrame#size]
+    /// @return false to discard its body
+    default boolean acceptsLarge(byte type, long id, long size) {
+        return true;
+    }
+
+    /// Called at the last chunk of a frame that [#acceptsLarge] has declined.
+    ///
+    /// @param id the call or channel it belongs to
+    /// @param size its credit, which the handler returns with [Connection#consumed]
+    default void onSkipped(long id, long size) {}
+
     /// Called when all frames that had arrived were delivered. The frames that were sent in the meantime are
     /// flushed next.
     default void onReadComplete() {}

@@ -27,4 +27,12 @@ public abstract class FrameWriter extends WireWriter {
     ///
     /// @param body the body
     public abstract void append(OutgoingBody body);
+
+    /// Runs an action when the frame no longer waits in this writer: at its last chunk, or when it is discarded.
+    /// A frame has at most one.
+    ///
+    /// @param action must neither block nor throw
+    public void whenSent(Runnable action) {
+        action.run();
+    }
 }

@@ -46,6 +46,7 @@ final class BatchWriter extends FrameWriter {
     private int flags;
     private long id;
     private @Nullable ByteBuf tail;
+    private @Nullable Runnable whenSent;
 
     BatchWriter(ByteBufAllocator memory, ValueCodec values, int chunkBytes) {
         super(values, ByteBuffer.allocate(0));
@@ -79,7 +80,16 @@ final class BatchWriter extends FrameWriter {
         } finally {
             start = -1;
             tail = null;
+            if (whenSent != null) {
+                whenSent.run();
+                whenSent = null;
+            }
         }
+    }
+
+    @Override
+    public void whenSent(Runnable action) {
+        whenSent = action;
     }
 
     @Override
@@ -189,6 +199,8 @@ final class BatchWriter extends FrameWriter {
             body = LargeMessage.join(body, tail);
         }
         LargeMessage message = new LargeMessage(type, flags, id, body);
+        message.whenSent = whenSent;
+        whenSent = null;
         if (before != null) {
             before.append(message);
         } else {
@@ -258,7 +270,7 @@ final class BatchWriter extends FrameWriter {
         addSealed(message.body.readRetainedSlice(length));
         if (!more) {
             large.remove(message);
-            message.body.release();
+            message.end();
             if (message.follower != null) {
                 large.add(message.follower);
             }

@@ -226,6 +226,21 @@ final class FrameConnection implements Connection, FrameParser.Sink {
         }
     }
 
+    @Override
+    public boolean acceptsLarge(byte type, long id, long size) {
+        FrameHandler open = handler;
+        return state == State.OPEN && open != null && open.acceptsLarge(type, id, size);
+    }
+
+    @Override
+    public void onSkipped(long id, long size) {
+        framesRead++;
+        FrameHandler open = handler;
+        if (state == State.OPEN && open != null) {
+            open.onSkipped(id, size);
+        }
+    }
+
     private void open(Greeting.Agreed agreed) {
         peer = agreed.peer();
         parser.authenticated();

@@ -24,6 +24,14 @@ final class FrameParser {
 
         /// Called when a message on the data lane begins to arrive.
         void onDataStarted(long size);
+
+        /// Whether to keep the chunks of a message that begins to arrive.
+        default boolean acceptsLarge(byte type, long id, long size) {
+            return true;
+        }
+
+        /// Called instead of [#onFrame] for a message that was not accepted.
+        default void onSkipped(long id, long size) {}
     }
 
     static final int BUFFER_BYTES = 256 * 1024;
@@ -59,7 +67,7 @@ final class FrameParser {
         this.memory = memory;
         this.sink = sink;
         this.frame = new ArrivedFrame(values);
-        this.reassembly = new Reassembly(memory, messageBytesMax);
+        this.reassembly = new Reassembly(memory, messageBytesMax, sink);
     }
 
     /// Allows frames of full size, after the handshake.
@@ -288,13 +296,19 @@ final class FrameParser {
             sink.onDataStarted(sizeOf(total));
         }
         message.check(type, flags & FrameLayout.FLAGS_MASK, (flags & FrameLayout.FLAG_MORE) != 0, length);
+        message.makeRoom();
         return message;
     }
 
     private void handWhole(Reassembly.Message message) {
         reassembly.finish(message);
-        int total = message.bytes.writerIndex();
+        int total = message.total;
         try {
+            if (!message.kept) {
+                traffic.received(sizeOf(total));
+                sink.onSkipped(message.id, sizeOf(total));
+                return;
+            }
             hand(
                     message.type,
                     message.flags,

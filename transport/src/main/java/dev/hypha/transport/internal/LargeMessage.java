@@ -16,6 +16,9 @@ final class LargeMessage {
     @Nullable
     LargeMessage follower;
 
+    @Nullable
+    Runnable whenSent;
+
     LargeMessage(byte type, int flags, long id, ByteBuf body) {
         this.type = type;
         this.flags = flags;
@@ -41,9 +44,17 @@ final class LargeMessage {
         each.follower = last;
     }
 
+    /// Releases this message, without its followers.
+    void end() {
+        body.release();
+        if (whenSent != null) {
+            whenSent.run();
+        }
+    }
+
     void release() {
         for (LargeMessage each = this; each != null; each = each.follower) {
-            each.body.release();
+            each.end();
         }
     }
 }

@@ -17,9 +17,11 @@ final class Reassembly {
 
     private final ByteBufAllocator memory;
     private final int messageBytesMax;
+    private final FrameParser.Sink sink;
     private final Map<Long, Message> messages = new HashMap<>();
 
-    Reassembly(ByteBufAllocator memory, int messageBytesMax) {
+    Reassembly(ByteBufAllocator memory, int messageBytesMax, FrameParser.Sink sink) {
+        this.sink = sink;
         this.memory = memory;
         this.messageBytesMax = messageBytesMax;
     }
@@ -37,7 +39,9 @@ final class Reassembly {
         if (messages.size() == MESSAGES_MAX) {
             throw new ProtocolException("more than " + MESSAGES_MAX + " unfinished messages");
         }
-        Message message = new Message(type, flags, id, total, memory.directBuffer(total + HEAD_BYTES));
+        boolean kept = sink.acceptsLarge(type, id, FrameParser.sizeOf(total));
+        int room = kept ? total : Math.min(total, FrameLayout.LENGTH_MAX);
+        Message message = new Message(type, flags, id, total, memory.directBuffer(room + HEAD_BYTES), kept);
         messages.put(id, message);
         return message;
     }
@@ -58,17 +62,30 @@ final class Reassembly {
         final long id;
         final int total;
         final ByteBuf bytes;
+        /// If false, each chunk overwrites the one before.
+        final boolean kept;
 
-        Message(byte type, int flags, long id, int total, ByteBuf bytes) {
+        private int discarded;
+
+        Message(byte type, int flags, long id, int total, ByteBuf bytes, boolean kept) {
             this.type = type;
             this.flags = flags;
             this.id = id;
             this.total = total;
             this.bytes = bytes;
+            this.kept = kept;
         }
 
         int missing() {
-            return total - bytes.writerIndex();
+            return total - discarded - bytes.writerIndex();
+        }
+
+        /// Prepares [#bytes] for the next chunk.
+        void makeRoom() {
+            if (!kept) {
+                discarded += bytes.writerIndex();
+                bytes.clear();
+            }
         }
 
         /// Checks that a chunk is valid as the next one.

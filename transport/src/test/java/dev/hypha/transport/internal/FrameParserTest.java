@@ -59,7 +59,9 @@ class FrameParserTest {
         final List<Seen> seen = new ArrayList<>();
         final List<RetainedBody> kept = new ArrayList<>();
         final Random random;
+        final List<Long> skipped = new ArrayList<>();
         long started;
+        long sizeMax = Long.MAX_VALUE;
 
         Collector(Random random) {
             this.random = random;
@@ -83,6 +85,16 @@ class FrameParserTest {
         @Override
         public void onDataStarted(long size) {
             started += size;
+        }
+
+        @Override
+        public boolean acceptsLarge(byte type, long id, long size) {
+            return size <= sizeMax;
+        }
+
+        @Override
+        public void onSkipped(long id, long size) {
+            skipped.add(size);
         }
     }
 
@@ -132,6 +144,30 @@ class FrameParserTest {
             @Override
             public void dropped(CloseReason reason) {}
         };
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void declinedMessagesAreReportedAndLeaveTheOthersIntact(long seed) {
+        Random random = new Random(seed);
+        List<Seen> sent = new ArrayList<>();
+        ByteBuf stream = stream(random, sent);
+        Collector collector = new Collector(random);
+        collector.sizeMax = 40_000;
+        FrameParser parser = new FrameParser(
+                UnpooledByteBufAllocator.DEFAULT, NO_VALUES, MESSAGE_BYTES_MAX, new Traffic(), collector);
+        parser.authenticated();
+        while (stream.isReadable()) {
+            parser.receive(stream.readSlice(Math.min(stream.readableBytes(), 1 + random.nextInt(50_000))));
+        }
+        parser.close();
+        stream.release();
+        collector.kept.forEach(RetainedBody::close);
+
+        collector.seen.forEach(seen -> assertTrue(seen.size() <= 40_000 && sent.remove(seen), seen::toString));
+        assertEquals(
+                sent.stream().map(Seen::size).sorted().toList(),
+                collector.skipped.stream().sorted().toList());
     }
 
     @Test

@@ -1,0 +1,76 @@
+package dev.hypha.core;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Limits the bytes of the large calls that have arrived and are not answered yet. Thread-safe.
+///
+/// Credit cannot do this: each connection has its own, and gets it back when a call starts.
+final class CallMemory {
+    /// The system property with the limit, in per cent of the heap. It is not a node's setting, because all nodes of
+    /// a JVM share one heap.
+    static final String PROPERTY = "hypha.call-memory-percent";
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallMemory.class);
+    private static final long WARNING_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final AtomicLong USED_IN_JVM = new AtomicLong();
+
+    private final long limit;
+    private final AtomicLong used;
+    private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
+
+    CallMemory(long limit, AtomicLong used) {
+        this.limit = limit;
+        this.used = used;
+    }
+
+    static CallMemory ofThisJvm() {
+        return new CallMemory(
+                limit(System.getProperty(PROPERTY, "50"), Runtime.getRuntime().maxMemory()), USED_IN_JVM);
+    }
+
+    static long limit(String percent, long heap) {
+        if (!percent.matches("100|[1-9][0-9]?")) {
+            throw new IllegalArgumentException(
+                    "HYP-CONF-002 -D" + PROPERTY + " must be a whole number from 1 to 100, was '" + percent + "'");
+        }
+        return heap / 100 * Integer.parseInt(percent);
+    }
+
+    /// Reserves the memory of a call, or returns null if it does not fit.
+    @Nullable
+    Share reserve(long bytes) {
+        long before = used.getAndUpdate(now -> now + bytes <= limit ? now + bytes : now);
+        if (before + bytes <= limit) {
+            return new Share(bytes);
+        }
+        long now = System.nanoTime();
+        long due = nextWarning.get();
+        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_PAUSE_NANOS)) {
+            LOG.warn(
+                    "HYP-CALL-005 a call of {} bytes is rejected: large calls may take {} bytes, and {} are in use;"
+                            + " give the node more memory, or send the data through a channel",
+                    bytes,
+                    limit,
+                    before);
+        }
+        return null;
+    }
+
+    /// The memory of one call.
+    final class Share {
+        private final AtomicLong bytes;
+
+        private Share(long bytes) {
+            this.bytes = new AtomicLong(bytes);
+        }
+
+        /// Gives it back. Idempotent.
+        void release() {
+            used.addAndGet(-bytes.getAndSet(0));
+        }
+    }
+}
