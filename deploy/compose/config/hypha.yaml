@@ -1,0 +1,17 @@
+# The settings of all three nodes. Each takes its name from its certificate.
+peers: [tcp://node-1:7101, tcp://node-2:7101, tcp://node-3:7101]
+cluster-size: 3
+concurrency: 1000
+drain-timeout: 100s
+security:
+  directory: /var/lib/hypha/tls
+  policy: /etc/hypha/policy.yaml
+coordination:
+  algorithm: raft
+  members: [node-1, node-2, node-3]
+  folder: /var/lib/hypha/raft
+checkpoint:
+  store: file
+  path: /data/checkpoints
+metrics:
+  listen: 0.0.0.0:9464

@@ -1,0 +1,3 @@
+ARG HYPHA=hypha:local
+FROM ${HYPHA}
+COPY target/functions /opt/hypha/functions
