@@ -1,0 +1,42 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>hypha</id>
+  <formats>
+    <format>dir</format>
+  </formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>src/home</directory>
+      <outputDirectory>.</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>LICENSE</include>
+        <include>CHANGELOG.md</include>
+        <include>docs/**</include>
+        <include>deploy/**</include>
+        <include>samples/jobs/**</include>
+        <include>samples/src/starter/**</include>
+      </includes>
+      <excludes>
+        <exclude>deploy/release</exclude>
+        <exclude>**/target/**</exclude>
+        <exclude>**/*.jar</exclude>
+        <!-- Keys that someone has made inside the checkout. -->
+        <exclude>**/*.pem</exclude>
+        <exclude>**/secrets.yaml</exclude>
+      </excludes>
+    </fileSet>
+  </fileSets>
+  <dependencySets>
+    <dependencySet>
+      <outputDirectory>lib</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <fileMode>0644</fileMode>
+      <outputFileNameMapping>${artifact.groupId}.${artifact.artifactId}-${artifact.baseVersion}${dashClassifier?}.jar</outputFileNameMapping>
+    </dependencySet>
+  </dependencySets>
+</assembly>

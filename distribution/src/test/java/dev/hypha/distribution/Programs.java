@@ -1,0 +1,76 @@
+package dev.hypha.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hypha.testkit.soak.Soak;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.spi.ToolProvider;
+
+/// Runs other programs, with the built `hypha` on their PATH.
+final class Programs {
+    static final Path HOME = Path.of("target/hypha").toAbsolutePath();
+    static final boolean TRIAL = Boolean.getBoolean("hypha.trial");
+
+    private Programs() {}
+
+    record Result(int exit, String output) {}
+
+    static ProcessBuilder builder(List<?> words) {
+        ProcessBuilder builder =
+                new ProcessBuilder(words.stream().map(String::valueOf).toList());
+        builder.environment().keySet().removeIf(name -> name.startsWith("HYPHA_"));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("PATH", HOME.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+        builder.environment().put("KUBECONFIG", "/dev/null"); // no test may reach the user's cluster
+        return builder.redirectErrorStream(true);
+    }
+
+    /// A missing program ends with 127, as in a shell.
+    static Result attempt(Object... words) throws InterruptedException {
+        try {
+            Process process = builder(List.of(words)).start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(process.waitFor(), output);
+        } catch (IOException e) {
+            return new Result(127, e.toString());
+        }
+    }
+
+    static String run(Object... words) throws InterruptedException {
+        Result result = attempt(words);
+        assertEquals(0, result.exit(), () -> List.of(words) + ": " + result.output());
+        return result.output();
+    }
+
+    /// Skips the test if something is missing. A trial fails instead.
+    static void need(boolean present, String what) {
+        assertTrue(present || !TRIAL, "this trial needs " + what);
+        assumeTrue(present, "this test needs " + what);
+    }
+
+    /// Sets up the archive in a new folder, with the functions of these tests as jars in `functions`.
+    static Path install(Path home) throws Exception {
+        Path launcher = Files.createDirectories(home.resolve("bin")).resolve("hypha");
+        Files.copy(HOME.resolve("bin/hypha"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.createSymbolicLink(home.resolve("lib"), HOME.resolve("lib"));
+        Path functions = Files.createDirectory(home.resolve("functions"));
+        assertEquals(
+                0,
+                ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, "cf", functions + "/work.jar", "-C", "target/test-classes", "."));
+        URI soak =
+                Soak.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+        Files.copy(Path.of(soak), functions.resolve("soak.jar"));
+        return launcher;
+    }
+}
