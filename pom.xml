@@ -61,6 +61,7 @@
     <module>integrations/stream-jdbc</module>
     <module>cli</module>
     <module>samples</module>
+    <module>distribution</module>
     <module>bench</module>
     <module>compatibility</module>
     <module>bom</module>
@@ -412,7 +413,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>processor,testkit,fuzz,cli,samples,bench,compatibility,bom</skippedModules>
+            <skippedModules>processor,testkit,fuzz,cli,samples,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->
@@ -597,6 +598,25 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- deploy/release makes API docs for each module, so they cannot refer to all the others. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <overview combine.self="override"/>
+              <groups combine.self="override"/>
+              <skippedModules>distribution</skippedModules>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -291,6 +291,8 @@ if one fails. The build runs short forms of them. All together take about an hou
   pausedHolder    100 holders are paused beyond their TTL (25 minutes)
   killedHolder, heldLock, noQuorum, increments, stoppedSubscriber
                   further faults of processes
+  pods            what Kubernetes does to the pods of deploy/kubernetes (needs kubectl, dnsmasq and openssl)
+  memoryLimit     floods a container of 512 MiB with large calls (needs Docker)
   coldStart, wipedVoter, fullDisk, logStaysBounded, sleepingFollower, followerWithout, watchBehind, diverged
                   faults of disks and replicas
   manyGroups, membersComeAndGo, keysAndAuthority, revokedNode

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Credit cannot do this: each connection has its own, and gets it back when a call starts.
 final class CallMemory {
-    /// The system property with the limit, in per cent of the heap. It is not a node's setting, because all nodes of
-    /// a JVM share one heap.
+    /// The system property with the limit, in per cent of the heap. It is not a node's setting, because all nodes
+    /// of a JVM share one heap.
     static final String PROPERTY = "hypha.call-memory-percent";
 
     private static final Logger LOG = LoggerFactory.getLogger(CallMemory.class);

@@ -31,6 +31,7 @@ import dev.hypha.graph.internal.engine.DriverEvent;
 import dev.hypha.graph.internal.engine.DriverLoop;
 import dev.hypha.graph.internal.engine.Links;
 import dev.hypha.graph.internal.engine.Worker;
+import dev.hypha.jobs.internal.DrainWatch;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
@@ -38,6 +39,8 @@ import dev.hypha.jobs.internal.Hosted;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.jobs.internal.StorePatience;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,7 +65,7 @@ public final class EngineFunctions {
         DriverReports reports = new DriverReports(driver, spec, task);
         try (DriverLink master = reports.link()) {
             if (here.enter(master)) {
-                try {
+                try (var _ = leaveOnDrain(task, spec)) {
                     drive(task, spec, reports);
                 } finally {
                     here.leave(master);
@@ -112,6 +115,11 @@ public final class EngineFunctions {
         }
     }
 
+    /// A job without checkpoints gets the time of the drain to finish.
+    private static DrainWatch leaveOnDrain(TaskContext task, JobSpec spec) {
+        return new DrainWatch(task, spec.checkpoint().every() > 0 ? Duration.ZERO : ChronoUnit.FOREVER.getDuration());
+    }
+
     private static DriverEvent event(DriverOrder order) {
         return switch (order) {
             case PAUSE -> new DriverEvent.Pause();
@@ -130,7 +138,9 @@ public final class EngineFunctions {
     static Report work(JobSpec spec, WorkerStart start) throws InterruptedException {
         TaskContext task = TaskContext.current();
         String who = "worker " + start.worker() + " of " + start.job();
-        return OwnThread.call("graph-" + who.replace(' ', '-'), task, () -> work(who, task, spec, start));
+        try (var _ = leaveOnDrain(task, spec)) {
+            return OwnThread.call("graph-" + who.replace(' ', '-'), task, () -> work(who, task, spec, start));
+        }
     }
 
     private static Report work(String who, TaskContext task, JobSpec spec, WorkerStart start)
@@ -138,7 +148,9 @@ public final class EngineFunctions {
         try {
             return work(task, spec, start);
         } catch (IOException | RuntimeException | Error e) {
-            if (Thread.interrupted() || task.cancellation().isRequested()) {
+            if (Thread.interrupted()
+                    || task.cancellation().isRequested()
+                    || task.runtime().self().state() == NodeInfo.State.DRAINING) {
                 throw Worker.interrupted(who + " is to stop", e);
             }
             return switch (e) {

@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.cluster;
 import dev.hypha.Call;
 import dev.hypha.NodeInfo;
 import dev.hypha.TaskContext;
+import dev.hypha.jobs.internal.DrainWatch;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
@@ -25,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /// Runs a driver in a call, and reports to the master.
 public final class DriverTask {
     private static final Logger LOG = LoggerFactory.getLogger(DriverTask.class);
-    private static final Duration GLANCE = Duration.ofMillis(200);
 
     /// How long the driver of a draining node has for a last checkpoint.
     private static final Duration HANDOVER = Duration.ofSeconds(2);
@@ -50,11 +50,10 @@ public final class DriverTask {
     /// @param work makes the call of a worker from its start
     public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
         if (here.enter(master)) {
-            Thread driving = Thread.currentThread();
-            Thread watcher = Thread.ofVirtual().name("stream-drain").start(() -> endWithDrain(driving));
             DriverMetrics metrics = DriverMetrics.of(task.runtime());
             metrics.add(this);
-            try (master) {
+            try (master;
+                    var _ = new DrainWatch(task, HANDOVER)) {
                 master.start();
                 StreamPlan.Ending ending = drive(job, work);
                 note(ending.failure().isEmpty() ? ending.progress().line() : ending.failure());
@@ -62,21 +61,7 @@ public final class DriverTask {
             } finally {
                 here.leave(master);
                 metrics.remove(this);
-                watcher.interrupt();
             }
-        }
-    }
-
-    /// A drain would wait for this call for ever. The master starts another driver.
-    private void endWithDrain(Thread driving) {
-        try {
-            while (task.runtime().self().state() != NodeInfo.State.DRAINING) {
-                Thread.sleep(GLANCE);
-            }
-            Thread.sleep(HANDOVER);
-            driving.interrupt();
-        } catch (InterruptedException | IllegalStateException e) {
-            LOG.trace("the driver of {} has ended, or its node", plan.name(), e);
         }
     }
 
