@@ -39,7 +39,7 @@ public final class Codecs {
                     StreamException.Kind.PROGRAM,
                     where
                             + " belongs to a type that contains itself, which cannot be stored; refer to the inner values by an id");
-        } else if (raw.isRecord()) {
+        } else if (raw.isRecord() && Scalars.of(raw).isEmpty()) {
             return new RecordCodec(type, depth);
         } else if (raw.isEnum()) {
             return new Constants(Stream.of(raw.getEnumConstants())

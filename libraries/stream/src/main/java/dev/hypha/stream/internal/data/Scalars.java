@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.data;
 
+import dev.hypha.stream.Window;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -38,6 +39,17 @@ final class Scalars {
                 (value, out) -> out.number(value.getEpochSecond()).number(value.getNano()),
                 in -> Instant.ofEpochSecond(in.number(), in.number()));
         add(LocalDate.class, (value, out) -> out.number(value.toEpochDay()), in -> LocalDate.ofEpochDay(in.number()));
+        // Nearly every result has one, so it is shorter than other records.
+        add(
+                Window.class,
+                (window, out) -> out.number(window.start().getEpochSecond())
+                        .number(window.start().getNano())
+                        .number(window.end().getEpochSecond() - window.start().getEpochSecond())
+                        .number(window.end().getNano()),
+                in -> {
+                    Instant start = Instant.ofEpochSecond(in.number(), in.number());
+                    return new Window(start, Instant.ofEpochSecond(start.getEpochSecond() + in.number(), in.number()));
+                });
         addAsText(BigDecimal.class, BigDecimal::new);
         addAsText(BigInteger.class, BigInteger::new);
         addAsText(UUID.class, UUID::fromString);

@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.state;
 
 import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.stream.internal.state.Checkpoint.Chunk;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +39,14 @@ public final class ChunkWriter {
 
     private void store() {
         if (bytes > 0) {
-            ByteBuffer content = ByteBuffer.allocate(bytes);
-            blocks.forEach(content::put);
             Chunk chunk = new Chunk(number, prefix + "-" + parts++, bytes);
-            archive.store().save(archive.key(chunk), content.flip());
+            // Outside the heap: large arrays start collections, and the file store would copy them again.
+            try (Arena arena = bytes > BLOCK_BYTES ? Arena.ofShared() : null) {
+                ByteBuffer content =
+                        arena == null ? ByteBuffer.allocate(bytes) : CheckpointCatalog.newChunk(arena, bytes);
+                blocks.forEach(content::put);
+                archive.store().save(archive.key(chunk), content.flip());
+            }
             written.add(chunk);
         }
         blocks.clear();
