@@ -144,7 +144,12 @@ class StreamClusterTest {
                 .filter(each -> !status.driver().orElseThrow().equals(each))
                 .findAny()
                 .orElseThrow();
-        assertTrue(cluster.drain(node, Duration.ofSeconds(60)));
+        synchronized (TestParts.SINKS.get(folder.toString())) { // blocks the sink
+            feed(3);
+            feed(3);
+            Eventually.await(job::status, it -> it.explanation().toString().contains("it has not answered"));
+            assertTrue(cluster.drain(node, Duration.ofSeconds(60)));
+        }
         feed(2);
         cluster.restart(node);
         assertEquals(0, feed(3).progress().recoveries(), job.log(0).toString());

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -140,7 +139,7 @@ final class Master {
         if (job.record.state() != JobState.PAUSED && !job.record.state().isEnd()) {
             throw new JobException(
                     Kind.JOB,
-                    "the job '" + plan.name() + "' is " + text(job.record.state())
+                    "the job '" + plan.name() + "' is " + job.record.state().text()
                             + "; pause it before you submit a change, or choose another name");
         }
         job.record = job.record.again(plan);
@@ -168,7 +167,7 @@ final class Master {
     private void end(Job job, JobEnding end, Instant now) {
         slots.release(job.record.id());
         job.record = job.record.ended(end);
-        job.journal.add(now, text(end.how()) + (end.failure().isEmpty() ? "" : ": " + end.failure()));
+        job.journal.add(now, end.how().text() + (end.failure().isEmpty() ? "" : ": " + end.failure()));
         effects.add(new MasterEffect.Save(job.record));
         List<Job> over = jobs.values().stream()
                 .filter(each -> each.record.state().isEnd())
@@ -236,11 +235,11 @@ final class Master {
     private void become(Job job, JobState state, Instant now) {
         if (job.record.state() != state) {
             job.record = job.record.in(state);
-            job.journal.add(now, "is to be " + (state == JobState.CANCELLING ? "cancelled" : text(state)));
+            job.journal.add(now, "is to be " + (state == JobState.CANCELLING ? "cancelled" : state.text()));
             effects.add(new MasterEffect.Save(job.record));
         }
         if (job.news != null) {
-            effects.add(new MasterEffect.Send(job.driver(), job.news.driver(), order(state)));
+            effects.add(new MasterEffect.Send(job.driver(), job.news.driver(), state.order()));
         }
     }
 
@@ -278,27 +277,6 @@ final class Master {
 
     private static JobEnding cancelled(Job job) {
         return job.record.plan().ended(JobState.CANCELLED, "the job was cancelled");
-    }
-
-    private static String text(JobState state) {
-        return state.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static DriverOrder order(JobState state) {
-        return switch (state) {
-            case RUNNING -> DriverOrder.GO;
-            case PAUSED -> DriverOrder.PAUSE;
-            case CANCELLING -> DriverOrder.CANCEL;
-            case DONE, FAILED, CANCELLED -> DriverOrder.STOP;
-        };
-    }
-
-    private static JobState state(DriverOrder order) {
-        return switch (order) {
-            case GO, STOP -> JobState.RUNNING;
-            case PAUSE -> JobState.PAUSED;
-            case CANCEL -> JobState.CANCELLING;
-        };
     }
 
     /// Whether the driver or its job is unknown, because the records of the previous master were lost. They are
@@ -345,7 +323,7 @@ final class Master {
         }
         job.journal.addAll(report.of().attempt(), report.from(), report.lines());
         slots.adopt(report.of(), report.execution(), report.news().workers());
-        return new MasterAnswer.Noted(order(job.record.state()));
+        return new MasterAnswer.Noted(job.record.state().order());
     }
 
     /// Adds a job, or a driver of it, that a master without records learns about from a report. The job gets the
@@ -356,7 +334,7 @@ final class Master {
         JobRecord record = new JobRecord(
                 report.of().job(),
                 report.plan(),
-                state(report.order()),
+                JobState.after(report.order()),
                 attempt,
                 before == null ? attempt - 1 : Math.min(before.record.attemptsBefore(), attempt - 1),
                 before == null ? now : before.record.submitted(),

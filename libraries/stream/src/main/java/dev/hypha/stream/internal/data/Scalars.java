@@ -40,16 +40,7 @@ final class Scalars {
                 in -> Instant.ofEpochSecond(in.number(), in.number()));
         add(LocalDate.class, (value, out) -> out.number(value.toEpochDay()), in -> LocalDate.ofEpochDay(in.number()));
         // Nearly every result has one, so it is shorter than other records.
-        add(
-                Window.class,
-                (window, out) -> out.number(window.start().getEpochSecond())
-                        .number(window.start().getNano())
-                        .number(window.end().getEpochSecond() - window.start().getEpochSecond())
-                        .number(window.end().getNano()),
-                in -> {
-                    Instant start = Instant.ofEpochSecond(in.number(), in.number());
-                    return new Window(start, Instant.ofEpochSecond(start.getEpochSecond() + in.number(), in.number()));
-                });
+        add(Window.class, Scalars::writeWindow, Scalars::readWindow);
         addAsText(BigDecimal.class, BigDecimal::new);
         addAsText(BigInteger.class, BigInteger::new);
         addAsText(UUID.class, UUID::fromString);
@@ -67,6 +58,18 @@ final class Scalars {
     static Optional<Codec> of(Class<?> type) {
         return Optional.ofNullable(
                 ALL.get(java.lang.invoke.MethodType.methodType(type).wrap().returnType()));
+    }
+
+    private static void writeWindow(Window window, ByteWriter out) {
+        Instant start = window.start();
+        Instant end = window.end();
+        out.number(start.getEpochSecond()).number(start.getNano());
+        out.number(end.getEpochSecond() - start.getEpochSecond()).number(end.getNano());
+    }
+
+    private static Window readWindow(ByteReader in) {
+        Instant start = Instant.ofEpochSecond(in.number(), in.number());
+        return new Window(start, Instant.ofEpochSecond(start.getEpochSecond() + in.number(), in.number()));
     }
 
     private static <T> void add(Class<T> type, BiConsumer<T, ByteWriter> writer, Function<ByteReader, T> reader) {

@@ -164,7 +164,7 @@ public final class Driver {
         running = null;
         current.observe(new Barrier(round, reports.get()), now());
         monitor.observe(current, now());
-        if (move.isPresent() && current.isSettled() && !current.isExhausted()) {
+        if (move.isPresent() && current.canMove() && !current.isExhausted()) {
             outside.log.accept("moves its workers, because " + move.get());
             execution = null;
             crew.halt();

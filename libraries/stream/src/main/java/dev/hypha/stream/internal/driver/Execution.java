@@ -131,6 +131,15 @@ final class Execution {
                                 && checkpoints.last().unpublished().findAny().isEmpty()));
     }
 
+    /// Whether other workers can take over. A drain does not wait for a failing sink, whose results are in the
+    /// checkpoint.
+    boolean canMove() {
+        return isSettled()
+                || (checkpoints.isIdle()
+                        && isStored()
+                        && last.outputs().anyMatch(output -> !output.trouble().isEmpty()));
+    }
+
     /// Whether nothing is to be done until input arrives, time passes, or a checkpoint is made.
     boolean isCaughtUp() {
         return last.hasRead() && !last.hasBacklog() && hasFired() && !clock.hasEnded();
