@@ -79,6 +79,27 @@ class ExamplesTest {
                             "import static org.junit.jupiter.api.Assertions.*;"))
             .collect(Collectors.joining(" ", "package examples; ", ""));
 
+    /// Streams share some names with graphs, such as `FileSink`. Each of their examples has its own package, because
+    /// several declare the same event.
+    private static final String STREAM_IMPORTS = Stream.of(
+                    "examples.streams",
+                    "dev.hypha.checkpoint",
+                    "dev.hypha.stream",
+                    "dev.hypha.stream.connect",
+                    "dev.hypha.stream.jdbc",
+                    "dev.hypha.stream.kafka",
+                    "dev.hypha.stream.spi",
+                    "dev.hypha.text",
+                    "java.nio.file",
+                    "java.time",
+                    "java.util",
+                    "java.util.function",
+                    "static examples.streams.ViewColumns",
+                    "static java.util.Comparator",
+                    "static org.junit.jupiter.api.Assertions")
+            .map("import %s.*;"::formatted)
+            .collect(Collectors.joining(" "));
+
     @Test
     void theyCompile(@TempDir Path folder) throws IOException {
         List<Example> examples = examples();
@@ -126,10 +147,15 @@ class ExamplesTest {
     /// @return the errors, each with the place in the document or comment
     private static List<String> compile(List<Example> examples, Path folder) throws IOException {
         Map<String, Example> bySource = new LinkedHashMap<>();
-        List<Path> sources = new ArrayList<>(List.of(SURROUNDINGS));
+        List<Path> sources = new ArrayList<>(List.of(
+                SURROUNDINGS,
+                SURROUNDINGS.resolveSibling("streams/Surroundings.java"),
+                SURROUNDINGS.resolveSibling("streams/Alerts.java")));
         for (Example each : examples) {
             String name = "Example" + bySource.size();
-            sources.add(Files.writeString(folder.resolve(name + ".java"), each.source(IMPORTS, name)));
+            boolean isOfStreams = ROOT.relativize(each.file()).toString().matches("\\w+[/\\\\]stream.*");
+            String header = isOfStreams ? "package stream" + bySource.size() + "; " + STREAM_IMPORTS : IMPORTS;
+            sources.add(Files.writeString(folder.resolve(name + ".java"), each.source(header, name)));
             bySource.put(name + ".java", each);
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

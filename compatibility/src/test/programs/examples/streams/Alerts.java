@@ -1,0 +1,8 @@
+package examples.streams;
+
+import dev.hypha.annotations.DistributedFunction;
+
+public final class Alerts {
+    @DistributedFunction(idempotent = true)
+    public static void send(String alert) {}
+}

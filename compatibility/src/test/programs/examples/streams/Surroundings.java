@@ -1,0 +1,30 @@
+package examples.streams;
+
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.stream.*;
+import java.time.Duration;
+import java.time.Instant;
+
+/// The names that the examples of streams use without declaring them. Nothing here ever runs.
+public abstract class Surroundings {
+    protected StreamJob job;
+    protected CheckpointStore store;
+    protected Outputs out;
+    protected EventStream<String> alerts;
+    protected EventStream<Count<String, Window>> counts;
+    protected Windows<Window> minutes;
+    protected long seed;
+
+    @Event
+    public record View(String page, long user, Instant at) {}
+
+    public record ViewsByPage(Duration disorder) implements StreamProgram {
+        @Override
+        public void define(Inputs in, Outputs out) {}
+    }
+
+    public record ViewsByDay(Duration disorder) implements StreamProgram {
+        @Override
+        public void define(Inputs in, Outputs out) {}
+    }
+}
