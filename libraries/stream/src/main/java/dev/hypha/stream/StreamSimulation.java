@@ -12,7 +12,7 @@ import java.util.Set;
 /// and losses.
 ///
 /// ```java
-/// try (var job = StreamSimulation.of(new ViewsByPage(Duration.ofSeconds(5)), seed)) {
+/// try (var job = StreamSimulation.of(new ViewsByDay(Duration.ofSeconds(5)), seed)) {
 ///     job.send("views", new View("/a", 1, Instant.parse("2026-10-25T00:30:00Z")));
 ///     job.loseWorker();
 ///     job.advance(Duration.ofHours(25));
