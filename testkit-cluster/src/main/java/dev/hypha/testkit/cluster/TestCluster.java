@@ -6,6 +6,8 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.codec.CatalogueSet;
+import dev.hypha.codec.ForyCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -33,6 +35,12 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
     public static final String CLIENT = "client";
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    static {
+        // The first value in a JVM loads the codec's classes, and its connection is silent meanwhile. On a busy machine
+        // that lasts longer than these nodes wait, so they would declare each other dead and lose the call.
+        var _ = new ForyCodec(CatalogueSet.of()).copy(new ArrayList<>(List.of(PATIENCE)));
+    }
 
     private final long seed;
     private final ClusterSetup setup;
