@@ -83,12 +83,19 @@ public final class Call<R> {
     }
 
     /// The same call with a priority: among the calls that wait on one node, the one with the highest priority
-    /// starts first.
+    /// starts first. A child without a priority of its own has that of its parent.
     ///
     /// @param priority from -128 (last) to 127 (first); 0 is the default
     /// @return the new call
     public Call<R> priority(int priority) {
-        return with(options.withPriority(priority));
+        return new Call<>(function, arguments, options.withPriority(priority), notes.withPriority());
+    }
+
+    /// Whether [#priority] was used, even with 0. For runtimes.
+    ///
+    /// @return false if a child takes the priority of its parent
+    public boolean hasPriority() {
+        return notes.prioritized();
     }
 
     /// The same call with an idempotency key. A node that has already run a call of this function with this key

@@ -7,11 +7,12 @@ import java.util.Optional;
 ///
 /// @param name the name that the caller gave the call, or empty
 /// @param retries the retry rules; the options contain only their policy
-record CallNotes(Optional<String> name, RetryRules retries) {
+/// @param prioritized whether the caller has set a priority, which may be 0
+record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized) {
     /// The longest name, in characters; longer names are cut.
     static final int NAME_LENGTH_MAX = 256;
 
-    static final CallNotes NONE = new CallNotes(Optional.empty(), RetryRules.of(RetryPolicy.NEVER));
+    static final CallNotes NONE = new CallNotes(Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false);
 
     private static final String CUT = "…";
 
@@ -20,11 +21,15 @@ record CallNotes(Optional<String> name, RetryRules retries) {
         if (line.isEmpty()) {
             throw new IllegalArgumentException("the name of a call must not be blank, was \"" + changed + "\"");
         }
-        return new CallNotes(Optional.of(line), retries);
+        return new CallNotes(Optional.of(line), retries, prioritized);
     }
 
     CallNotes withRetries(RetryRules changed) {
-        return new CallNotes(name, changed);
+        return new CallNotes(name, changed, prioritized);
+    }
+
+    CallNotes withPriority() {
+        return new CallNotes(name, retries, true);
     }
 
     /// Makes the name a single line, because logs and tables show it in one line.

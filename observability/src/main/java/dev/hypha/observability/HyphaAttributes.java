@@ -29,6 +29,8 @@ public final class HyphaAttributes {
     /// The kind of a change in the cluster: `joined`, `restarted`, `forgotten`, `duplicate`, or the new state of
     /// a node.
     public static final AttributeKey<String> CHANGE = AttributeKey.stringKey("hypha.membership.change");
+    /// Another node, about which the reporting one says something.
+    public static final AttributeKey<String> PEER = AttributeKey.stringKey("hypha.peer.name");
     /// The number of a consensus group.
     public static final AttributeKey<String> GROUP = AttributeKey.stringKey("hypha.group");
 

@@ -16,6 +16,13 @@ final class MetricsOfServices {
     static List<Metric> declare() {
         return List.of(
                 metric(
+                        "hypha.placement.avoided",
+                        GAUGE,
+                        "{function}",
+                        "Functions for which this caller avoids a node, because calls fail there that succeed elsewhere.",
+                        NODE,
+                        HyphaAttributes.PEER),
+                metric(
                         "hypha.coordination.elections",
                         COUNTER,
                         "{election}",

@@ -207,6 +207,11 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
         return new Operator(this, ANSWER_TIMEOUT);
     }
 
+    /// Ends what [ClusterRuntimeBuilder#holdCalls] has begun. Does nothing otherwise.
+    public void acceptCalls() {
+        node.acceptCalls();
+    }
+
     // ---- checkpoints
 
     /// The store that the node was started with. An application may also keep its own checkpoints there, in scopes

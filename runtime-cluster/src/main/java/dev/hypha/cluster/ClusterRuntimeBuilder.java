@@ -308,6 +308,16 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Keeps the calls of other nodes from starting until [ClusterRuntime#acceptCalls], for a program that has to
+    /// prepare itself first. Meanwhile they go to other nodes, or wait in this node's queue. The node's own calls
+    /// run.
+    ///
+    /// @return this builder
+    public ClusterRuntimeBuilder holdCalls() {
+        settings.holdCalls = true;
+        return this;
+    }
+
     /// Drains the node when the JVM shuts down, because of SIGTERM, SIGINT or `System.exit`. This has the same
     /// effect as [ClusterRuntime#close], within the drain timeout of the node's options. Without it the process
     /// ends immediately, and the other nodes consider this one dead. Other shutdown hooks of the program run at

@@ -46,6 +46,7 @@ final class ClusterSettings {
     boolean replica;
     boolean replicaIfTaken;
     boolean connectInBackground;
+    boolean holdCalls;
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 
     @Nullable

@@ -139,7 +139,7 @@ record ClusterStart(
                                     settings.checkpoints,
                                     listeners,
                                     settings.options)
-                            .start(Map.copyOf(settings.services), settings.connectInBackground));
+                            .startNode(settings));
         } catch (RuntimeException e) {
             prepared.close();
             throw e;
@@ -150,7 +150,7 @@ record ClusterStart(
         return runtime;
     }
 
-    private ClusterRuntime start(Map<String, String> services, boolean connectInBackground) {
+    private ClusterRuntime startNode(ClusterSettings settings) {
         SecurityProvider security = wires.security();
         checkPeers(security);
         Operations operations = new Operations();
@@ -179,6 +179,9 @@ record ClusterStart(
             throw e;
         }
         node.inspection().rememberEnded();
+        if (settings.holdCalls) {
+            node.holdCalls();
+        }
         NodeCheckpoints kept = NodeCheckpoints.of(node, identity.cluster(), store);
         node.whenFreed(() -> {
             prepared.close();
@@ -191,7 +194,7 @@ record ClusterStart(
             if (identity.runsCalls()) {
                 quorum.fenceUntilFirstView();
             }
-            List<NodeService> configured = startServices(node, services);
+            List<NodeService> configured = startServices(node, Map.copyOf(settings.services));
             @Nullable Endpoint endpoint = wires.listen() == null ? null : node.listen(wires.listen());
             control = new ClusterControl(
                     node,
@@ -202,7 +205,7 @@ record ClusterStart(
                     operations::leaveSuperseded);
             node.farewell(control::leave);
             control.start(CombinedDiscovery.of(wires.discovery()));
-            if (!identity.runsCalls() && !connectInBackground) {
+            if (!identity.runsCalls() && !settings.connectInBackground) {
                 awaitFirst(node);
                 control.awaitMet(MEETING_TIMEOUT);
             }

@@ -5,6 +5,7 @@ import dev.hypha.DrainReport;
 import dev.hypha.NodeFacts;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.Avoidance;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FunctionInfo;
@@ -57,6 +58,12 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.nodes", idempotent = true)
     List<ClusterNode> nodes() {
         return started().view().nodes().stream().toList();
+    }
+
+    /// Which callers avoid the node.
+    @DistributedFunction(name = "dev.hypha.cluster.avoidances", idempotent = true)
+    List<Avoidance> avoidances() {
+        return started().inspection().avoidances();
     }
 
     /// Returns the tasks of the node.

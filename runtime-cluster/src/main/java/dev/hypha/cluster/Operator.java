@@ -12,6 +12,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.TaskId;
 import dev.hypha.Toleration;
+import dev.hypha.core.Avoidance;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FunctionInfo;
@@ -303,6 +304,18 @@ public final class Operator {
                 workers.add(each.id());
             }
         }
+    }
+
+    /// Returns which callers avoid each worker, because calls fail there that succeed on other nodes. It needs the
+    /// permission `read-state`.
+    ///
+    /// @return the list of each worker, usually empty; workers of older versions are left out, as they cannot know
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<List<Avoidance>> avoidances() throws InterruptedException {
+        Answers<List<Avoidance>> answers = ask(OperationsCalls.avoidances(), workers());
+        Map<NodeId, Failure> missing = new HashMap<>(answers.unanswered());
+        answers.older().forEach(missing::remove);
+        return new Answers<>(answers.answered(), missing);
     }
 
     /// Drains a node, which then leaves the cluster. It needs the permission `drain`.

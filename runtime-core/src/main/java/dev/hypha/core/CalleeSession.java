@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
+import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.CallNumbers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFrame;
@@ -19,7 +21,6 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The callee's side of one connection: receives calls, and sends their outcomes.
@@ -74,6 +76,8 @@ final class CalleeSession implements FrameHandler {
     private final Set<Map<String, Long>> waited = ConcurrentHashMap.newKeySet();
 
     private final boolean takesOffers;
+    /// Why the caller avoids this node, by function.
+    private volatile Map<String, String> avoided = Map.of();
 
     CalleeSession(NodeParts node, Connection connection) {
         this.node = node;
@@ -109,6 +113,7 @@ final class CalleeSession implements FrameHandler {
                     execution.proceed();
                 }
             }
+            case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.CHANNEL_OPEN, FrameType.CHANNEL_DATA, FrameType.CHANNEL_CLOSE -> inlets.onFrame(frame);
@@ -132,7 +137,7 @@ final class CalleeSession implements FrameHandler {
     public void onSkipped(long id, long size) {
         arrive(id);
         earlyCancels.remove(id);
-        Failure why = full();
+        Failure why = node.full();
         node.events().callRefused("", why);
         connection.send(new OutcomeFrame.Refusal(id, why));
         connection.consumed(size);
@@ -142,10 +147,6 @@ final class CalleeSession implements FrameHandler {
         if (!numbers.arrive(id)) {
             throw new WireException("HYP-WIRE-001 SPAWN " + id + " has come before");
         }
-    }
-
-    private Failure full() {
-        return new Failure.Rejected(node.id(), Duration.ofMillis(node.options().retryAfterMillis()));
     }
 
     private CallMemory.@Nullable Share takeShare(long id) {
@@ -199,20 +200,23 @@ final class CalleeSession implements FrameHandler {
             return;
         }
         execution.startDeadline();
-        if (readNow && function.runsInline() && node.evictions().allow(options.demands())) {
+        if (readNow
+                && function.runsInline()
+                && !node.executions().held().isHolding()
+                && node.evictions().allow(options.demands())) {
             runInline(execution, function);
         } else if (function.isOperation()) {
             node.executions().admitOperation(execution);
         } else {
-            admit(execution, options);
+            admit(execution);
         }
     }
 
-    private void admit(RemoteExecution execution, SpawnOptions options) {
-        switch (node.executions().admit(execution, options)) {
+    private void admit(RemoteExecution execution) {
+        switch (node.executions().admit(execution)) {
             case RUN -> startSoon(execution);
             case WAIT -> queued(execution);
-            case FULL -> execution.refuse(full());
+            case FULL -> execution.refuse(node.full());
             case SETTLED -> {
                 return;
             }
@@ -352,7 +356,7 @@ final class CalleeSession implements FrameHandler {
 
     /// A closed session stays registered with the node until its detached calls have ended.
     private void forgetIfOver() {
-        if (executions.all().isEmpty()) {
+        if (executions.isEmpty()) {
             node.executions().over(this);
         }
     }
@@ -373,6 +377,13 @@ final class CalleeSession implements FrameHandler {
         return executions.all();
     }
 
+    Stream<Avoidance> avoidances() {
+        NodeId caller = connection.peer().hello().node();
+        return closed
+                ? Stream.empty()
+                : avoided.entrySet().stream().map(each -> new Avoidance(caller, each.getKey(), each.getValue()));
+    }
+
     void tell(FactsFrame facts) {
         connection.send(facts);
     }
@@ -384,7 +395,7 @@ final class CalleeSession implements FrameHandler {
     /// Reports to the caller that all its calls have an outcome, if this is true. The node must be draining: then no
     /// call can be added to [#executions] and run after this check.
     void settled() {
-        if (executions.all().isEmpty()) {
+        if (executions.isEmpty()) {
             connection.send(new ControlFrame(FrameType.GOAWAY, GOAWAY_SETTLED, 0));
         }
     }

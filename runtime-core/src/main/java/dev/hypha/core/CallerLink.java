@@ -147,7 +147,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     private boolean isQuiet() {
-        return calls.all().isEmpty() && outlets.isEmpty();
+        return calls.isEmpty() && outlets.isEmpty();
     }
 
     /// Writes nothing. Only its position in the queue matters.
@@ -291,6 +291,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             call.fail(OutcomeFrame.unreadableResult(function, e));
             return;
         }
+        node.health().succeeded(call, peerId());
         call.succeed(result);
     }
 
@@ -329,7 +330,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     /// A peer that closes the connection before it has sent all outcomes did not leave normally.
     private boolean isGoodbye(CloseReason reason) {
-        return reason.kind() == CloseReason.Kind.REMOTE && calls.all().isEmpty();
+        return reason.kind() == CloseReason.Kind.REMOTE && calls.isEmpty();
     }
 
     private void end(CloseReason reason) {

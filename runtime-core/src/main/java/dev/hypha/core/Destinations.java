@@ -7,14 +7,17 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Placement.Rules;
 import dev.hypha.placement.internal.Chooser;
+import dev.hypha.placement.internal.Eligible;
 import dev.hypha.placement.internal.NodesView;
 import dev.hypha.placement.internal.SpreadCounts;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes that can receive calls at present, this one included. Chooses one for each call.
@@ -24,7 +27,7 @@ final class Destinations {
     private final NodeParts node;
     private final Supplier<List<Destination>> source;
     private final Chooser chooser = new Chooser();
-    private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
+    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile NodesView<Destination> view;
 
     /// @param source creates the destinations from the present connections
@@ -35,13 +38,14 @@ final class Destinations {
     }
 
     /// Chooses where a call goes next.
-    ///
-    /// @param tried the names of the nodes that have refused it
-    /// @param holder keeps the ticket if the strategy of the call counts calls
-    Choice choose(Call<?> call, long sequence, Set<Object> tried, SpreadCounts.Holder holder) {
+    Choice choose(SpawnedCall<?> spawned) {
+        Call<?> call = spawned.call();
+        Set<Object> tried = spawned.known().tried;
         NodesView<Destination> current = current();
-        @Nullable Destination chosen = chooser.choose(current, call, sequence, tried, holder);
+        @Nullable
+        Destination chosen = best(current, call, spawned.sequence(), tried, spawned.known().failedAt, spawned);
         if (chosen != null) {
+            node.health().placed(call, chosen.info().id());
             return chosen.choice;
         }
         @Nullable Choice operated = operated(call, current, tried);
@@ -60,18 +64,61 @@ final class Destinations {
                 : new Choice.Unable(unable);
     }
 
+    /// Chooses a node. It prefers one that is not skipped for its failures, and among those one on which this call
+    /// has not failed.
+    ///
+    /// @param tried the nodes that must not be chosen
+    /// @param holder keeps the ticket if the strategy of the call counts calls; null if the call is not sent
+    private @Nullable Destination best(
+            NodesView<Destination> current,
+            Call<?> call,
+            long sequence,
+            Set<Object> tried,
+            Set<NodeId> failedAt,
+            SpreadCounts.@Nullable Holder holder) {
+        Set<NodeId> skipped = node.health().skipped(call);
+        @Nullable Destination chosen = null;
+        if (!failedAt.isEmpty() && !Chooser.isWorthWaiting(call.placement().strategy())) {
+            chosen = chooser.choose(current, call, sequence, union(tried, skipped, failedAt), holder);
+        }
+        if (chosen == null && !skipped.isEmpty()) {
+            chosen = chooser.choose(current, call, sequence, union(tried, skipped, Set.of()), holder);
+        }
+        return chosen != null ? chosen : chooser.choose(current, call, sequence, tried, holder);
+    }
+
+    private static Set<Object> union(Set<?> first, Set<?> second, Set<?> third) {
+        Set<Object> all = new HashSet<>(first);
+        all.addAll(second);
+        all.addAll(third);
+        return all;
+    }
+
+    /// The nodes that may run a call, apart from one.
+    List<NodeId> others(Call<?> call, NodeId but) {
+        Eligible<Destination> eligible =
+                current().eligible(call.placement().rules(), call.function().id());
+        return IntStream.range(0, eligible.size())
+                .mapToObj(index -> eligible.node(index).id())
+                .filter(each -> !each.equals(but))
+                .toList();
+    }
+
     /// Finds another node for a waiting call that has room for it, according to the last reports.
     ///
     /// @return null if there is none
     @Nullable
-    Destination roomFor(Call<?> call, long sequence, NodeId waitsAt) {
+    Destination roomFor(SpawnedCall<?> spawned, NodeId waitsAt) {
+        Call<?> call = spawned.call();
         NodesView<Destination> current = current();
         Map<String, Long> resources = call.placement().rules().resources();
         if (!current.hasRoom(resources, waitsAt)) {
             return null;
         }
         @Nullable Destination from = current.find(waitsAt);
-        @Nullable Destination other = chooser.choose(current, call, sequence, Set.of(waitsAt), null);
+        // A node that fails calls always has room.
+        Set<Object> excluded = union(Set.of(waitsAt), node.health().skipped(call), spawned.known().failedAt);
+        @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
         return other != null && !other.isFull(resources) && (from == null || isAsNear(call, from, other))
                 ? other
                 : null;
@@ -122,7 +169,10 @@ final class Destinations {
     /// Explains where a call would go, and why.
     Explanation explain(Call<?> call, long sequence) {
         NodesView<Destination> current = current();
-        return new PlacementReasons(current, call).explain(chooser.choose(current, call, sequence, Set.of(), null));
+        return new PlacementReasons(current, call)
+                .explain(
+                        best(current, call, sequence, Set.of(), Set.of(), null),
+                        each -> node.health().reason(call, each));
     }
 
     // ---- changes
@@ -145,16 +195,18 @@ final class Destinations {
     }
 
     private void lookAgain() {
-        List<Runnable> looking = List.copyOf(waiting);
-        waiting.removeAll(looking);
-        looking.forEach(Runnable::run);
+        for (Runnable each : List.copyOf(waiting)) {
+            waiting.remove(each);
+            each.run();
+        }
     }
 
     /// Runs an action when the nodes have changed since a view was read, or after a timeout.
     void whenChangedSince(long seen, Runnable action, long timeoutNanos) {
-        whenChanged(action, timeoutNanos);
+        Runnable once = new Once(action);
+        whenChanged(once, timeoutNanos);
         if (view.number() != seen) {
-            lookAgain(); // it changed before the action was registered
+            once.run(); // it changed before the action was registered
         }
     }
 

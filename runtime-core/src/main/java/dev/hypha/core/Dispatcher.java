@@ -37,7 +37,7 @@ final class Dispatcher {
             call.fail(new Failure.Cancelled(false, false));
             return;
         }
-        switch (node.peers().destinations().choose(call.call(), call.sequence(), call.known().tried, call)) {
+        switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 runHere(call);
                 leavePending(call);

@@ -53,6 +53,9 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     /// Returns the arguments, and decodes them on this thread if necessary.
     abstract Object takeArguments();
 
+    /// The priority among the calls that wait on this node.
+    abstract int priority();
+
     /// Reports the result of the function.
     ///
     /// @return null, or a failure if the result cannot be encoded
@@ -275,6 +278,12 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         tellEnd(failure);
     }
 
+    /// The call that waits for this one, if it runs on this node too.
+    @Nullable
+    Execution parentHere() {
+        return null;
+    }
+
     /// The last progress that the function reported.
     abstract Progress progress();
 
@@ -282,13 +291,12 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     abstract TaskDetails details();
 
     /// Creates the details that operators see from the data that both kinds of executions have.
-    final TaskDetails details(
-            int priority, boolean detached, Optional<TaskId> parent, TaskDetails.Checkpoints checkpoints) {
+    final TaskDetails details(boolean detached, Optional<TaskId> parent, TaskDetails.Checkpoints checkpoints) {
         Duration had = timeout();
         return new TaskDetails(
                 TaskInfo.of(this),
                 new TaskDetails.Terms(
-                        priority,
+                        priority(),
                         had.isZero() ? Optional.empty() : Optional.of(had),
                         remaining(),
                         detached,

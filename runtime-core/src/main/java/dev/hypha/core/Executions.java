@@ -6,10 +6,8 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
-import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +33,7 @@ final class Executions {
     private final CallMemory memory = CallMemory.ofThisJvm();
     private final Reservations reservations;
     private final LocalExecutions local;
+    private final HeldCalls held;
     private final KeyedOutcomes keyedOutcomes = new KeyedOutcomes();
     private final Offers offers = new Offers(this);
     private final AtomicInteger moved = new AtomicInteger();
@@ -51,6 +51,7 @@ final class Executions {
         this.node = node;
         this.gate = new Gate(options.concurrency(), options.queueLength(), this::start);
         this.reservations = new Reservations(resources, options.queueLength(), this::reserved);
+        this.held = new HeldCalls(options.queueLength());
         this.local = new LocalExecutions(options.concurrency());
     }
 
@@ -66,6 +67,10 @@ final class Executions {
         return reservations;
     }
 
+    HeldCalls held() {
+        return held;
+    }
+
     /// Whether a new call would start immediately.
     boolean hasRoom(Map<String, Long> resources) {
         return gate.free() > 0 && (resources.isEmpty() || reservations.fits(resources));
@@ -76,10 +81,46 @@ final class Executions {
     /// Admits a call of another node, if there is room.
     ///
     /// @return RUN if the caller of this method must start the call, WAIT if it will be started later
-    Gate.Entry admit(RemoteExecution execution, SpawnOptions options) {
-        return options.idempotencyKey().isEmpty() || keyedOutcomes.isFirst(execution, options.idempotencyKey())
-                ? enter(execution, options.demands(), options.priority())
-                : Gate.Entry.SETTLED;
+    Gate.Entry admit(RemoteExecution execution) {
+        Gate.Entry entry = held.isHolding() ? held.enter(execution) : Gate.Entry.RUN;
+        if (entry != Gate.Entry.RUN) {
+            return entry;
+        }
+        return isToRun(execution) ? enter(execution, execution.demands(), execution.priority()) : Gate.Entry.SETTLED;
+    }
+
+    private boolean isToRun(RemoteExecution execution) {
+        return execution.idempotencyKey().isEmpty() || keyedOutcomes.isFirst(execution, execution.idempotencyKey());
+    }
+
+    /// Admits the calls that were held, and from now on all others.
+    void acceptHeld() {
+        for (RemoteExecution each : held.end()) {
+            if (isToRun(each)) {
+                admitAfterWaiting(each);
+            } else {
+                checkWaiting(each);
+            }
+        }
+    }
+
+    /// Admits a call that has waited outside the queues: it was held, or followed another call with its key.
+    void admitAfterWaiting(Execution execution) {
+        switch (enter(execution, execution.demands(), execution.priority())) {
+            case RUN -> start(execution);
+            case WAIT -> checkWaiting(execution);
+            case FULL -> execution.refuse(execution.node.full());
+            case SETTLED -> {}
+        }
+    }
+
+    /// Removes a call from the queue in which it waits.
+    ///
+    /// @return true if it was in one; the caller of this method must then end it
+    boolean leaveQueues(Execution execution) {
+        return gate.remove(execution)
+                || (execution.has(Lifecycle.RESERVING) && reservations.remove(execution))
+                || (execution.has(Lifecycle.HELD) && held.remove(execution));
     }
 
     /// Starts an operator's request immediately and without any limit, because it must also work on a full node.
@@ -104,16 +145,24 @@ final class Executions {
     }
 
     /// Requests a slot for a call that has waited for resources and now holds them.
-    private void reserved(Execution execution, int priority) {
-        if (gate.enterQueued(execution, priority) == Gate.Entry.RUN) {
+    private void reserved(Execution execution) {
+        if (gate.enterQueued(execution, execution.priority()) == Gate.Entry.RUN) {
             start(execution);
-        } else if (execution.isStopping()) {
-            execution.withdraw(); // it may have been asked to stop while it was in neither queue
         } else {
-            @Nullable Failure refusal = refusalOfWaiting(execution);
-            if (refusal != null) {
-                boolean unusedGiven = execution.giveBack(refusal); // a drain or a fence may have missed it too
-            }
+            checkWaiting(execution);
+        }
+    }
+
+    /// Ends a call that has just entered a queue, if a request to stop, a drain or a fence has missed it while it was
+    /// in none. Another thread does that, because its resources go to the next call, and so on.
+    private static void checkWaiting(Execution execution) {
+        if (execution.isStopping()) {
+            Thread.startVirtualThread(execution::withdraw);
+            return;
+        }
+        @Nullable Failure refusal = refusalOfWaiting(execution);
+        if (refusal != null) {
+            Thread.startVirtualThread(() -> execution.giveBack(refusal));
         }
     }
 
@@ -131,7 +180,7 @@ final class Executions {
         }
         Demands demands = Demands.of(options.placement());
         while (true) {
-            switch (enter(execution, demands, options.priority())) {
+            switch (enter(execution, demands, execution.priority())) {
                 case RUN -> {
                     startThread(execution);
                     return;
@@ -142,8 +191,7 @@ final class Executions {
                 }
                 case FULL -> {
                     if (!demands.resources().isEmpty()) {
-                        execution.refuse(new Failure.Rejected(
-                                node, Duration.ofMillis(execution.node.options().retryAfterMillis())));
+                        execution.refuse(execution.node.full());
                         return;
                     }
                     awaitRoom();
@@ -253,7 +301,7 @@ final class Executions {
                 all.add(waiting);
             }
         }
-        for (Execution waiting : reservations.waiting()) {
+        for (Execution waiting : reservations.waiting(Integer.MAX_VALUE)) {
             if (waiting instanceof LocalExecution) {
                 all.add(waiting);
             }
@@ -339,6 +387,11 @@ final class Executions {
         for (CalleeSession session : sessions) {
             session.tell(facts);
         }
+    }
+
+    /// What callers have reported about avoiding this node.
+    Stream<Avoidance> avoidances() {
+        return sessions.stream().flatMap(CalleeSession::avoidances);
     }
 
     /// Counts a running call that was handed to another node.

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.
@@ -34,11 +35,12 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         if (failure instanceof Failure.Lost(var lost)) {
             call.extras().lostWith(lost);
         }
+        blameNode();
         switch (RetryDecision.of(failure, RetryDecision.Attempt.of(call))) {
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
-                    more.tried.add(source instanceof CallerLink link ? link.peerId() : node.id());
+                    more.tried.add(where());
                 }
                 more.lastRefusal = failure;
                 goElsewhere(failure);
@@ -67,6 +69,25 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                             default -> failure;
                         });
         }
+    }
+
+    /// Notes where the attempt has failed, so that the next one, and other calls, prefer other nodes.
+    private void blameNode() {
+        boolean isBroken = failure instanceof Failure.Threw
+                || (failure instanceof Failure.Incompatible && Abilities.Lack.of(failure) == null);
+        if (isBroken) {
+            node.health().failed(call, where(), failure);
+        }
+        // After a lost connection, the node of a key may have the outcome.
+        if (isBroken
+                || (failure.mayHaveRun()
+                        && call.call().options().idempotencyKey().isEmpty())) {
+            call.extras().failedAt(where());
+        }
+    }
+
+    private NodeId where() {
+        return source instanceof CallerLink link ? link.peerId() : node.id();
     }
 
     /// Whether the attempt has ended because this node took it back.

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.channels.ChannelEnd;
+import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Demands;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,8 +31,19 @@ final class Family {
     private long evictionSinceNanos;
     private @Nullable List<Runnable> listeners;
     private @Nullable Set<ChannelEnd> channelEnds;
+    private volatile @Nullable Callers callers;
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
+
+    /// The callers of the children. They are kept here, so that a child need not ask all of its ancestors.
+    Callers callers(Execution owner) {
+        @Nullable Callers known = callers;
+        if (known == null) {
+            known = owner.callers();
+            callers = known;
+        }
+        return known;
+    }
 
     /// The locks of the call, created on first use.
     synchronized TaskLocks locks(Execution owner) {
@@ -222,6 +234,20 @@ final class Family {
             children.add(child);
         }
         return children;
+    }
+
+    /// Whether one of the newest children waits for resources: on this node, or in the queue of another one.
+    synchronized boolean hasChildWaitingForResources() {
+        int left = CHILDREN_LISTED_MAX;
+        for (SpawnedCall<?> child = first; child != null && left-- > 0; child = child.nextSibling) {
+            boolean waits = child.target() instanceof LocalExecution here
+                    ? here.has(Lifecycle.RESERVING)
+                    : child.isQueuedThere();
+            if (waits && !child.call().placement().rules().resources().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The children, as operators see them.

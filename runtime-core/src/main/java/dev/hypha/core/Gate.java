@@ -3,8 +3,9 @@ package dev.hypha.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -52,10 +53,9 @@ final class Gate {
     /// Waiting calls of priority 0, which most calls have.
     private final Queue<Execution> queue = new ConcurrentLinkedQueue<>();
 
-    private final PriorityBlockingQueue<Prioritized> before = new PriorityBlockingQueue<>();
-    private final PriorityBlockingQueue<Prioritized> after = new PriorityBlockingQueue<>();
-    /// Whether there ever was a call of another priority. If not, the queues for those need not be checked, which
-    /// would take a lock.
+    private final ConcurrentSkipListSet<Prioritized> before = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Prioritized> after = new ConcurrentSkipListSet<>();
+    /// Whether there ever was a call of another priority. If not, the queues for those need not be checked.
     private volatile boolean prioritized;
 
     /// The number of slots that calls have taken again after lending them out.
@@ -187,7 +187,7 @@ final class Gate {
         if (!prioritized) {
             return queue.poll();
         }
-        @Nullable Prioritized first = before.poll();
+        @Nullable Prioritized first = before.pollFirst();
         if (first != null) {
             return first.execution;
         }
@@ -195,7 +195,7 @@ final class Gate {
         if (next != null) {
             return next;
         }
-        @Nullable Prioritized last = after.poll();
+        @Nullable Prioritized last = after.pollFirst();
         return last == null ? null : last.execution;
     }
 
@@ -272,13 +272,13 @@ final class Gate {
     /// @param goesOn returns whether to visit the next call
     void look(Predicate<Execution> goesOn) {
         Stream<Execution> calls = prioritized
-                ? Stream.of(inOrder(before), queue.stream(), inOrder(after)).flatMap(each -> each)
+                ? Stream.concat(Stream.concat(inOrder(before), queue.stream()), inOrder(after))
                 : queue.stream();
         boolean unusedAll = calls.filter(each -> each.has(Lifecycle.WAITING)).allMatch(goesOn);
     }
 
-    private static Stream<Execution> inOrder(Queue<Prioritized> calls) {
-        return calls.stream().sorted().map(each -> each.execution);
+    private static Stream<Execution> inOrder(Set<Prioritized> calls) {
+        return calls.stream().map(each -> each.execution);
     }
 
     int running() {

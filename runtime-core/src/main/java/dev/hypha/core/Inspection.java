@@ -157,6 +157,15 @@ public final class Inspection {
                 functions);
     }
 
+    /// Which callers avoid this node, because calls fail here that succeed elsewhere.
+    ///
+    /// @return by function, then by caller
+    public List<Avoidance> avoidances() {
+        return Stream.concat(node.executions().avoidances(), node.health().ofThisNode().stream())
+                .sorted(Comparator.comparing(Avoidance::function).thenComparing(Avoidance::caller))
+                .toList();
+    }
+
     // ---- ended tasks
 
     /// Makes the node remember a bounded number of ended tasks from now on. All nodes of clusters do this.

@@ -9,6 +9,7 @@ import java.util.Optional;
 ///
 /// | state | bit | set when | next state |
 /// |---|---|---|---|
+/// | waits for the node | [#HELD] | the node's program is not ready | it is: the call asks for resources |
 /// | waits for resources | [#RESERVING] | others hold them | granted: [#RESERVED], then it asks for a slot |
 /// | waits for a slot | [#WAITING] | all slots are taken | gets one: waits for its caller, or runs |
 /// | waits for its caller | [#AWAITING_PROCEED] | it has a slot, and is from another node | PROCEED arrives: runs |
@@ -17,7 +18,7 @@ import java.util.Optional;
 /// | has ended | [#ENDED] | its outcome is claimed | its thread has left the function: is over |
 /// | is over | [#RELEASED] | its slot is free | none |
 ///
-/// Only the thread that clears one of the three waiting bits may start or end the call, so that a call cannot be both
+/// Only the thread that clears one of the waiting bits may start or end the call, so that a call cannot be both
 /// started and cancelled. A call that does not have to wait skips these states.
 ///
 /// A call is stopped in two steps, so that a function can distinguish a request to stop from failures of its
@@ -72,6 +73,8 @@ abstract class Lifecycle implements Cancellation {
     static final int BLOCKED = 1 << 20;
     /// The call is an operator's request. It holds no slot, so that it can also run on a full node.
     static final int UNGATED = 1 << 21;
+    /// The call is one of the [HeldCalls].
+    static final int HELD = 1 << 22;
 
     /// The children are being cancelled, for any reason.
     private static final int ANY_STOPPING = CANCELLING | EXPIRING | MOVING;

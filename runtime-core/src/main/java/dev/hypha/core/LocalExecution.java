@@ -63,6 +63,7 @@ final class LocalExecution extends Execution {
             return failure;
         }
         recordEnd(null);
+        node.health().succeeded(spawned, node.id());
         @SuppressWarnings("unchecked") // the function made it for this call
         SpawnedCall<Object> typed = (SpawnedCall<Object>) spawned;
         typed.succeed(isolated);
@@ -134,11 +135,21 @@ final class LocalExecution extends Execution {
     @Override
     TaskDetails details() {
         return details(
-                spawned.call().options().priority(),
                 spawned.isDetached(),
                 spawned.parent(),
                 new TaskDetails.Checkpoints(
                         spawned.restored() != null, spawned.checkpointBytes().isPresent()));
+    }
+
+    @Override
+    int priority() {
+        return spawned.priority();
+    }
+
+    @Override
+    @Nullable
+    Execution parentHere() {
+        return spawned.parentExecution();
     }
 
     SpawnedCall<?> spawned() {

@@ -16,6 +16,9 @@ final class Moves {
     /// A search skips at most this number of waiting calls of other nodes.
     private static final int OTHERS_MAX = 10_000;
 
+    /// A search looks at this number of calls that wait for resources. The next search follows within a tick.
+    private static final int RESERVING_MAX = 1_024;
+
     private final NodeId node;
     private final Executions executions;
     private final Destinations destinations;
@@ -42,7 +45,7 @@ final class Moves {
         long now = nowMillis();
         here.turn(now);
         boolean queue = executions.gate().queued() > 0;
-        boolean full = queue || executions.reservations().isWaitedFor();
+        boolean full = queue || executions.reservations().queued() > 0;
         boolean room = !queue;
         for (Destination each : destinations.all()) {
             @Nullable CallerLink link = each.link;
@@ -75,7 +78,8 @@ final class Moves {
             @Nullable CallerLink link = each.link;
             if (link != null && link.callee().rooms().isAnyFull()) {
                 Patience patience = new Patience(FAILURES_MAX);
-                link.calls().look(call -> !call.isQueuedThere() || move(call, link) || patience.lasts());
+                boolean unusedAll =
+                        link.calls().look(call -> !call.isQueuedThere() || move(call, link) || patience.lasts());
             }
         }
         Patience patience = new Patience(FAILURES_MAX);
@@ -89,7 +93,7 @@ final class Moves {
 
     private void lookAtReserving() {
         Patience patience = new Patience(FAILURES_MAX);
-        for (Execution waiting : executions.reservations().waiting()) {
+        for (Execution waiting : executions.reservations().waiting(RESERVING_MAX)) {
             if (waiting instanceof LocalExecution own && !move(own) && !patience.lasts()) {
                 return;
             }
@@ -111,16 +115,12 @@ final class Moves {
     }
 
     private boolean move(SpawnedCall<?> call, CallerLink link) {
-        return mayMove(call)
-                && takesOne(call, destinations.roomFor(call.call(), call.sequence(), link.peerId()))
-                && call.takeBack(link);
+        return mayMove(call) && takesOne(call, destinations.roomFor(call, link.peerId())) && call.takeBack(link);
     }
 
     private boolean move(LocalExecution waiting) {
         SpawnedCall<?> call = waiting.spawned();
-        return mayMove(call)
-                && takesOne(call, destinations.roomFor(call.call(), call.sequence(), node))
-                && FailedAttempt.takeBack(waiting);
+        return mayMove(call) && takesOne(call, destinations.roomFor(call, node)) && FailedAttempt.takeBack(waiting);
     }
 
     /// Whether a call may leave the node where it waits. It stays if that node may remember something for its

@@ -76,11 +76,24 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         gauges.starting(false);
     }
 
+    /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
+    public void holdCalls() {
+        parts.executions().held().begin();
+    }
+
+    /// Starts the calls that wait because of [#holdCalls], and later ones as usual.
+    public void acceptCalls() {
+        parts.executions().acceptHeld();
+    }
+
     private static Node start(NodeSpec spec, boolean unready) {
         Node node = new Node(spec);
         node.gauges.starting(unready);
-        var unusedUntilClosed = node.parts.timers().everyMillis(NEWS_PERIOD_MILLIS, node::tick);
+        Timers timers = node.parts.timers();
+        timers.everyMillis(NEWS_PERIOD_MILLIS, node::tick);
+        timers.everyMillis(NodeHealth.PERIOD_MILLIS, node.parts.health()::report);
         SchedulerWatch.watch(node.parts);
+        timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.parts)::look);
         @Nullable Listeners listeners = node.parts.events().listeners();
         if (listeners != null) {
             listeners.started(node.gauges);

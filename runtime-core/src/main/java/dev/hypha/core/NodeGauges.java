@@ -62,7 +62,7 @@ final class NodeGauges implements NodeReadings {
     @Override
     public int queued() {
         return node.executions().gate().queued()
-                + node.executions().reservations().waiting().size();
+                + node.executions().reservations().queued();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.Transport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -34,6 +35,7 @@ final class NodeParts {
     private final Gossip gossip = new Gossip();
     private final NodeServices services = new NodeServices(this);
     private final TaskHistory history = new TaskHistory();
+    private final NodeHealth health = new NodeHealth(this);
     private final Dispatcher dispatcher;
     private final Peers peers;
     private final Channels channels;
@@ -80,6 +82,7 @@ final class NodeParts {
         this.departure = new Departure(this, freeing);
         evictions.changed(identity.taints());
         facts.watch(peers::changed);
+        services.metrics().provideEach(NodeHealth.METRIC, health::counts);
     }
 
     // ---- the identity of the node
@@ -168,6 +171,11 @@ final class NodeParts {
         return new Failure.NotStarted("node " + id() + " is draining");
     }
 
+    /// The failure of calls for which this node has no room.
+    Failure full() {
+        return new Failure.Rejected(id(), Duration.ofMillis(options().retryAfterMillis()));
+    }
+
     /// The context class loader of functions.
     ClassLoader classes() {
         return classes;
@@ -182,6 +190,10 @@ final class NodeParts {
 
     Dispatcher dispatcher() {
         return dispatcher;
+    }
+
+    NodeHealth health() {
+        return health;
     }
 
     Peers peers() {

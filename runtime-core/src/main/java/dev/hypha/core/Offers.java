@@ -19,7 +19,7 @@ final class Offers {
     /// Reports the slots that are free now. Called periodically.
     void tell(Collection<CalleeSession> sessions) {
         int free = executions.gate().free();
-        if (free <= 0) {
+        if (free <= 0 || executions.held().isHolding()) {
             return;
         }
         List<CalleeSession> waiting = new ArrayList<>();

@@ -197,7 +197,7 @@ public final class Peers {
 
     /// Whether no call is unfinished at another node.
     boolean isQuiet() {
-        return links().allMatch(link -> link.calls().all().isEmpty());
+        return links().allMatch(link -> link.calls().isEmpty());
     }
 
     /// The unfinished calls at other nodes.
@@ -224,6 +224,7 @@ public final class Peers {
             verdicts.put(id, new Verdict(true, link.incarnation())); // the last link is the one in use
             link.giveUp(why);
         });
+        node.health().forget(id);
         node.executions().callersDead(hello -> hello.node().equals(id), why);
         changed();
     }
@@ -237,6 +238,7 @@ public final class Peers {
     public void restarted(NodeId id, long formerStartedAtMillis) {
         CloseReason why = new CloseReason(CloseReason.Kind.DECLARED_DEAD, id + " was started again");
         links().filter(link -> link.leadsTo(id, formerStartedAtMillis)).forEach(link -> link.giveUp(why));
+        node.health().forget(id);
         node.executions().callersDead(hello -> hello.isProcess(id, formerStartedAtMillis), why);
         alive(id);
         changed();

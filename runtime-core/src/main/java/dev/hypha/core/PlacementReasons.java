@@ -16,6 +16,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,8 @@ final class PlacementReasons {
     /// Explains where the call would go, and why.
     ///
     /// @param destination the chosen node, or null
-    Explanation explain(@Nullable Destination destination) {
+    /// @param trouble why a node gets fewer calls, if it does
+    Explanation explain(@Nullable Destination destination, Function<NodeId, Optional<String>> trouble) {
         Eligible<Destination> eligible =
                 view.eligible(placement.rules(), call.function().id());
         Optional<NodeId> chosen =
@@ -119,32 +121,38 @@ final class PlacementReasons {
             NodeId id = candidate.info().id();
             verdicts.add(refusal(candidate)
                     .map(why -> new Explanation.Verdict(id, false, 0, candidate.load(), why))
-                    .orElseGet(() -> verdict(candidate, eligible, chosen)));
+                    .orElseGet(() -> verdict(candidate, eligible, chosen, trouble.apply(id))));
         }
         return new Explanation(chosen, verdicts);
     }
 
     private Explanation.Verdict verdict(
-            Destination candidate, Eligible<Destination> eligible, Optional<NodeId> chosen) {
+            Destination candidate, Eligible<Destination> eligible, Optional<NodeId> chosen, Optional<String> trouble) {
         NodeId id = candidate.info().id();
         int score = 0;
-        boolean avoided = true;
+        boolean suspected = true;
         for (int i = 0; i < eligible.size(); i++) {
             if (eligible.node(i).id().equals(id)) {
                 score = eligible.score(i);
-                avoided = false;
+                suspected = false;
             }
         }
-        String reason = chosen.equals(Optional.of(id))
-                ? "chosen by " + Strategy.words(placement.strategy())
-                : avoided
-                        ? "may run it, but is suspected to be dead, and others are not"
-                        : chosen.isEmpty()
-                                ? Chooser.notTaken(placement.strategy())
-                                : score < eligible.score(0)
-                                        ? "may run it, but others score " + eligible.score(0)
-                                        : "may run it, but " + Strategy.words(placement.strategy()) + " takes "
-                                                + chosen.get();
+        String strategy = Strategy.words(placement.strategy());
+        String reason;
+        if (chosen.equals(Optional.of(id))) {
+            reason = "chosen by " + strategy
+                    + trouble.map(why -> ", for a trial: it " + why).orElse("");
+        } else if (suspected) {
+            reason = "may run it, but is suspected to be dead, and others are not";
+        } else if (trouble.isPresent()) {
+            reason = "may run it, but " + trouble.get();
+        } else if (chosen.isEmpty()) {
+            reason = Chooser.notTaken(placement.strategy());
+        } else if (score < eligible.score(0)) {
+            reason = "may run it, but others score " + eligible.score(0);
+        } else {
+            reason = "may run it, but " + strategy + " takes " + chosen.get();
+        }
         return new Explanation.Verdict(id, true, score, candidate.load(), reason);
     }
 }

@@ -258,15 +258,19 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     // ---- the exchange with the caller before the start
 
     /// Reports to the caller that the call is about to start. It starts when PROCEED arrives.
+    ///
+    /// A call that must not start is ended by another thread: its slot goes to the next call, which may have to end
+    /// too, and this thread would nest once for each call of the queue.
     void askToProceed() {
         setBits(AWAITING_PROCEED);
         if (isStopping() || session.isClosed()) {
-            withdraw(); // it may have been asked to stop before it waited for anything
+            Thread.startVirtualThread(this::withdraw); // it may have been asked to stop before it waited for anything
             return;
         }
         @Nullable Failure refusal = node.refusalToStart(function, false);
-        if (refusal != null && giveBack(refusal)) {
-            return; // it left the queue just before the waiting calls were given back
+        if (refusal != null) { // it left the queue just before the waiting calls were given back
+            Thread.startVirtualThread(() -> giveBack(refusal));
+            return;
         }
         session.connection().send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId));
     }
@@ -381,11 +385,19 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     TaskDetails details() {
         @Nullable CheckpointFrame frame = checkpoints;
         return details(
-                options.priority(),
                 options.detached(),
                 Optional.empty(), // only its caller's node knows the parent
                 new TaskDetails.Checkpoints(
                         frame != null && frame.restored() != null, frame != null && frame.isMade()));
+    }
+
+    @Override
+    int priority() {
+        return options.priority();
+    }
+
+    String idempotencyKey() {
+        return options.idempotencyKey();
     }
 
     boolean detached() {

@@ -43,7 +43,7 @@ final class SchedulerWatch {
     static void watch(NodeParts node) {
         SchedulerWatch watch =
                 new SchedulerWatch(Thread::startVirtualThread, System::nanoTime, waited -> warn(node, waited));
-        var unusedUntilClosed = node.timers().everyMillis(PERIOD_MILLIS, () -> {
+        node.timers().everyMillis(PERIOD_MILLIS, () -> {
             if (node.executions().gate().running() > 0) {
                 watch.look();
             }

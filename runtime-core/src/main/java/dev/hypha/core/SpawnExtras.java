@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
+import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.placement.internal.SpreadCounts;
@@ -56,6 +57,9 @@ final class SpawnExtras {
     /// The number of attempts that ended because their nodes drained. They do not count as retries.
     int moves;
 
+    /// The nodes on which attempts have failed. It is replaced, not changed, because other threads read it.
+    volatile Set<NodeId> failedAt = Set.of();
+
     /// The nodes that were lost with the call.
     private final Set<NodeId> lostNodes = new LinkedHashSet<>();
 
@@ -64,6 +68,12 @@ final class SpawnExtras {
     /// The identities on whose behalf the call is made, if they differ from those of its parent.
     @Nullable
     Callers callers;
+
+    /// The task that has detached the call.
+    @Nullable
+    TaskId detachedFrom;
+
+    int inheritedPriority;
 
     @Nullable
     OutgoingBody body;
@@ -112,6 +122,13 @@ final class SpawnExtras {
             arguments = null;
         }
         return kept;
+    }
+
+    /// Records the node of a failed attempt. A second failure on one node begins a new round over all nodes.
+    void failedAt(NodeId node) {
+        Set<NodeId> all = new HashSet<>(failedAt.contains(node) ? Set.of() : failedAt);
+        all.add(node);
+        failedAt = all;
     }
 
     void lostWith(NodeId lost) {

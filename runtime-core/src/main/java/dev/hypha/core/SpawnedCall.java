@@ -50,8 +50,21 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         super(call);
         this.node = node;
         this.sequence = sequence;
-        this.parent = parent;
+        this.parent = detached ? null : parent; // else a task that detaches its successor would keep all before it
         this.detached = detached;
+        if (parent != null) {
+            inherit(parent);
+        }
+    }
+
+    private void inherit(Execution from) {
+        Callers callers = from.family().callers(from);
+        if (detached) {
+            extras().callers = callers;
+            extras().detachedFrom = from.id();
+        } else if (from.priority() != 0 && !call().hasPriority()) {
+            extras().inheritedPriority = from.priority();
+        }
     }
 
     // ---- reports to a listener, if there is one: see ObservedSpawn
@@ -106,16 +119,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
             return;
         }
         TimeLimit limit = TimeLimit.of(call().options().timeout())
-                .orSooner(TimeLimit.until(parent == null || detached ? 0 : parent.deadlineNanos()))
+                .orSooner(TimeLimit.until(parent == null ? 0 : parent.deadlineNanos()))
                 .orSooner(scope);
         if (!limit.isNone()) {
             extras().startDeadline(limit, node.timers(), this::expire);
         }
-        if (parent != null && !detached && !parent.family().add(this)) {
+        if (parent != null && !parent.family().add(this)) {
             fail(new Failure.NotStarted("the call that spawned it has ended"));
             return;
         }
-        if (parent != null && parent.isRequested() && !detached) {
+        if (parent != null && parent.isRequested()) {
             fail(new Failure.Cancelled(false, false));
             return;
         }
@@ -203,6 +216,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 call,
                 sequence,
                 attempt(),
+                priority(),
                 detached,
                 more.deadlineNanos,
                 callers(),
@@ -293,7 +307,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         tellEnd();
         forgetTarget();
         node.dispatcher().leavePending(this);
-        if (parent != null && !detached) {
+        if (parent != null) {
             parent.family().remove(this);
         }
         @Nullable SpawnExtras more = extras;
@@ -360,7 +374,18 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     /// The task that has spawned it.
     Optional<TaskId> parent() {
-        return Optional.ofNullable(parent).map(Execution::id);
+        return Optional.ofNullable(parent == null ? known().detachedFrom : parent.id());
+    }
+
+    @Nullable
+    Execution parentExecution() {
+        return parent;
+    }
+
+    /// The priority of the call, or that of its parent if it has none of its own.
+    int priority() {
+        int own = call().options().priority();
+        return own != 0 ? own : known().inheritedPriority;
     }
 
     /// The size of the checkpoint from which the next attempt would continue.
@@ -401,7 +426,9 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     /// detached from that task.
     Callers callers() {
         @Nullable Callers own = known().callers;
-        return own != null ? own : parent == null ? Callers.NONE : parent.callers();
+        return own != null
+                ? own
+                : parent == null ? Callers.NONE : parent.family().callers(parent);
     }
 
     @Override

@@ -155,8 +155,7 @@ abstract class StoppableExecution extends ObservedExecution {
     ///
     /// @return true if it was in a queue; the caller of this method must then end it
     private boolean leaveQueues() {
-        return node.executions().gate().remove(this)
-                || (has(RESERVING) && node.executions().reservations().remove(this));
+        return node.executions().leaveQueues((Execution) this);
     }
 
     /// Stops waiting for the outcome of another execution with the same idempotency key.
@@ -222,7 +221,7 @@ abstract class StoppableExecution extends ObservedExecution {
     /// function is abandoned.
     final void returnResources() {
         if (take(RESERVED)) {
-            node.executions().reservations().leave(demands());
+            node.executions().reservations().leave((Execution) this);
         }
     }
 }

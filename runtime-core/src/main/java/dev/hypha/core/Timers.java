@@ -29,9 +29,9 @@ final class Timers implements AutoCloseable {
         return afterNanos(TimeUnit.MILLISECONDS.toNanos(millis), action);
     }
 
-    /// Runs an action repeatedly, until the future is cancelled.
-    Future<?> everyMillis(long millis, Runnable action) {
-        return executor.scheduleWithFixedDelay(action, millis, millis, TimeUnit.MILLISECONDS);
+    /// Runs an action repeatedly, until the timers are closed.
+    void everyMillis(long millis, Runnable action) {
+        var unusedUntilClosed = executor.scheduleWithFixedDelay(action, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -213,7 +213,7 @@ enum GoldenCallFrame {
 
     private static OutgoingFrame traced(Call<Integer> call, Callers callers) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, 1, false, 0, callers, trace(), null, null);
+            SpawnFrame.begin(out, 9, call, 26, 1, call.options().priority(), false, 0, callers, trace(), null, null);
             writeArguments(call, out);
         });
     }
@@ -221,7 +221,19 @@ enum GoldenCallFrame {
     private static OutgoingFrame named(
             Call<Integer> call, Callers callers, @Nullable TraceContext trace, @Nullable Checkpoint checkpoint) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, 1, false, 0, callers, trace, "orders-17.csv", checkpoint);
+            SpawnFrame.begin(
+                    out,
+                    9,
+                    call,
+                    26,
+                    1,
+                    call.options().priority(),
+                    false,
+                    0,
+                    callers,
+                    trace,
+                    "orders-17.csv",
+                    checkpoint);
             writeArguments(call, out);
         });
     }
@@ -287,14 +299,26 @@ enum GoldenCallFrame {
     private static OutgoingFrame spawn(
             Call<Integer> call, int attempt, boolean detached, long deadlineNanos, Checkpoint checkpoint) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, attempt, detached, deadlineNanos, Callers.NONE, null, null, checkpoint);
+            SpawnFrame.begin(
+                    out,
+                    9,
+                    call,
+                    26,
+                    attempt,
+                    call.options().priority(),
+                    detached,
+                    deadlineNanos,
+                    Callers.NONE,
+                    null,
+                    null,
+                    checkpoint);
             writeArguments(call, out);
         });
     }
 
     private static OutgoingFrame nested(Call<Integer> call) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, 1, false, 0, two(), null, null, null);
+            SpawnFrame.begin(out, 9, call, 26, 1, call.options().priority(), false, 0, two(), null, null, null);
             writeArguments(call, out);
         });
     }

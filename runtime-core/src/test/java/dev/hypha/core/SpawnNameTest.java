@@ -28,7 +28,8 @@ class SpawnNameTest {
         byte[] frame = FakeTransport.frame(new OutgoingFrame() {
             @Override
             public void writeTo(FrameWriter out) {
-                SpawnFrame.begin(out, 9, TestFunctionsCalls.add(2, 3), 26, 1, false, 0, Callers.NONE, null, name, null);
+                SpawnFrame.begin(
+                        out, 9, TestFunctionsCalls.add(2, 3), 26, 1, 0, false, 0, Callers.NONE, null, name, null);
             }
 
             @Override

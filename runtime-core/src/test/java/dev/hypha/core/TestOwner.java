@@ -90,8 +90,13 @@ final class TestOwner extends Execution {
     }
 
     @Override
+    int priority() {
+        return 0;
+    }
+
+    @Override
     TaskDetails details() {
-        return details(0, false, Optional.empty(), new TaskDetails.Checkpoints(false, false));
+        return details(false, Optional.empty(), new TaskDetails.Checkpoints(false, false));
     }
 
     @Override

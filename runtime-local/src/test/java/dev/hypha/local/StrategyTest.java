@@ -5,7 +5,6 @@ import static dev.hypha.local.Placing.client;
 import static dev.hypha.local.Placing.failure;
 import static dev.hypha.local.Placing.where;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
@@ -16,6 +15,7 @@ import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.Taint;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,21 +108,22 @@ class StrategyTest {
 
     /// As in Kubernetes, a tainted zone also counts by default.
     @Test
-    void spreadGoesNoFurtherThanTheTaintedZoneLets() throws InterruptedException {
+    void aZoneThatCannotTakeTheCallsDoesNotCountForTheirSpread() throws InterruptedException {
         try (LocalRuntime runtime = client().node("a", node -> node.label("zone", "a"))
                 .node("b", node -> node.label("zone", "b").taint(Taint.noSchedule("full")))
+                .node("c", node -> node.label("zone", "c"))
                 .start()) {
-            Placement spread = Placement.ANY.by(Strategy.spread("zone", 2));
-            List<JoinHandle<String>> two = List.of(
-                    runtime.spawn(WorkCalls.waitAt("skew").on(spread)),
-                    runtime.spawn(WorkCalls.waitAt("skew").on(spread)));
-            assertInstanceOf(
-                    Failure.Unplaceable.class,
-                    failure(runtime.spawn(WorkCalls.where().on(spread))));
-            Work.gate("skew").countDown();
-            for (JoinHandle<String> each : two) {
-                assertEquals("a", each.join());
+            Placement spread = Placement.ANY.by(Strategy.spread("zone", 1));
+            List<JoinHandle<String>> handles = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                handles.add(runtime.spawn(WorkCalls.waitAt("skew").on(spread)));
             }
+            Work.gate("skew").countDown();
+            Map<String, Integer> counts = new HashMap<>();
+            for (JoinHandle<String> each : handles) {
+                counts.merge(each.join(), 1, Integer::sum);
+            }
+            assertEquals(Map.of("a", 5, "c", 5), counts);
             assertEquals("a", where(runtime, spread)); // calls that have ended do not count any more
         }
     }

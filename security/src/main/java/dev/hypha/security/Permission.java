@@ -27,6 +27,7 @@ public enum Permission {
     /// The runtime's own functions that need a permission other than [#CALL].
     private static final Map<String, Permission> OPERATIONS = Map.ofEntries(
             entry("dev.hypha.cluster.drain", DRAIN),
+            entry("dev.hypha.cluster.avoidances", READ_STATE),
             entry("dev.hypha.cluster.change", ADMINISTER),
             entry("dev.hypha.cluster.nodes", READ_STATE),
             entry("dev.hypha.cluster.tasks", READ_STATE),

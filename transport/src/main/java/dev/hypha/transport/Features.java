@@ -18,8 +18,11 @@ public final class Features {
     /// The services of nodes exchange MESSAGE frames.
     public static final long MESSAGES = 1 << 4;
 
+    /// A caller reports to a callee that it avoids it.
+    public static final long AVOIDANCE = 1 << 5;
+
     /// All features that this version supports.
-    public static final long ALL = TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES;
+    public static final long ALL = TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES | AVOIDANCE;
 
     private Features() {}
 }

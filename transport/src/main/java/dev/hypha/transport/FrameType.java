@@ -45,6 +45,8 @@ public final class FrameType {
     public static final byte FUNCTIONS = 25;
     /// The callee has a free slot again, after calls were [#QUEUED].
     public static final byte ROOM = 26;
+    /// The functions for which the caller avoids the callee.
+    public static final byte AVOIDED = 27;
 
     /// Connect a sender to the receiver of a name.
     public static final byte CHANNEL_OPEN = 32;

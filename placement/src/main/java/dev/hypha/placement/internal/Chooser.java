@@ -63,8 +63,8 @@ public final class Chooser {
         }
         Map<String, Long> resources = placement.rules().resources();
         if (placement.strategy() instanceof Strategy.Spread spread) {
-            @Nullable C free = spread(view, untried.withRoom(resources), call, spread, holder);
-            return free != null ? free : spread(view, untried, call, spread, holder);
+            @Nullable C free = spreads.pick(untried, untried.withRoom(resources), spread, holder);
+            return free != null ? free : spreads.pick(untried, untried, spread, holder);
         }
         boolean sent = holder != null;
         @Nullable C first = pick(untried.best(), placement.strategy(), sequence, sent);
@@ -94,15 +94,6 @@ public final class Chooser {
         return !(strategy instanceof Strategy.Near(String place))
                 || !Picker.isAt(first, place)
                 || Picker.isAt(second, place);
-    }
-
-    private <C extends Candidate> @Nullable C spread(
-            NodesView<C> view,
-            Eligible<C> from,
-            Call<?> call,
-            Strategy.Spread spread,
-            SpreadCounts.@Nullable Holder holder) {
-        return from.size() == 0 ? null : spreads.pick(view, from, call, spread, holder);
     }
 
     private static <C extends Candidate> @Nullable C pick(

@@ -1,9 +1,6 @@
 package dev.hypha.placement.internal;
 
-import dev.hypha.Call;
-import dev.hypha.NodeInfo;
 import dev.hypha.Strategy;
-import dev.hypha.placement.Placer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,17 +40,17 @@ public final class SpreadCounts {
 
     /// Chooses a node for a call, and counts the call.
     ///
-    /// @param all the known nodes; tainted ones also form domains, as in Kubernetes by default
-    /// @param from the nodes that may run the call
-    /// @param call the call; nodes that cannot run it do not form domains
+    /// @param all the nodes that can take the call. Only these form domains: one without such a node would stay
+    ///     empty, and keep all others from getting calls
+    /// @param from the nodes among them to choose from
     /// @param holder receives the ticket; null if the call is not sent, and so does not count
     /// @return the node, or null if all suitable domains already have too many calls
     <C extends Candidate> @Nullable C pick(
-            NodesView<C> all, Eligible<C> from, Call<?> call, Strategy.Spread spread, @Nullable Holder holder) {
+            Eligible<C> all, Eligible<C> from, Strategy.Spread spread, @Nullable Holder holder) {
         @Nullable Ticket ticket = null;
         C chosen;
         synchronized (this) {
-            int best = best(all, from, call, spread);
+            int best = best(all, from, spread);
             if (best < 0) {
                 return null;
             }
@@ -73,9 +70,9 @@ public final class SpreadCounts {
         return new Ticket(spread, domain);
     }
 
-    private <C extends Candidate> int best(NodesView<C> all, Eligible<C> from, Call<?> call, Strategy.Spread spread) {
+    private int best(Eligible<?> all, Eligible<?> from, Strategy.Spread spread) {
         Map<String, Integer> perDomain = counts.getOrDefault(spread, Map.of());
-        int fewest = fewest(all, from, call, spread, perDomain);
+        int fewest = fewest(all, spread, perDomain);
         int best = -1;
         for (int i = 0; i < from.size(); i++) {
             @Nullable String domain = from.node(i).labels().get(spread.topologyKey());
@@ -89,21 +86,12 @@ public final class SpreadCounts {
         return best;
     }
 
-    /// Returns the smallest number of calls in a domain. Suspected nodes form no domains as long as they
-    /// are avoided.
-    private static <C extends Candidate> int fewest(
-            NodesView<C> all, Eligible<C> from, Call<?> call, Strategy.Spread spread, Map<String, Integer> perDomain) {
-        boolean suspectsToo = from.candidate(0).isSuspect();
+    /// Returns the smallest number of calls in a domain.
+    private static int fewest(Eligible<?> all, Strategy.Spread spread, Map<String, Integer> perDomain) {
         int fewest = Integer.MAX_VALUE;
-        for (C candidate : all.candidates()) {
-            NodeInfo node = candidate.info();
-            @Nullable String domain = node.labels().get(spread.topologyKey());
-            if (domain != null
-                    && candidate.isUsable()
-                    && (suspectsToo || !candidate.isSuspect())
-                    && node.runsCalls()
-                    && candidate.canRun(call.function().id())
-                    && Placer.selects(node, call.placement().rules())) {
+        for (int i = 0; i < all.size(); i++) {
+            @Nullable String domain = all.node(i).labels().get(spread.topologyKey());
+            if (domain != null) {
                 fewest = Math.min(fewest, perDomain.getOrDefault(domain, 0));
             }
         }

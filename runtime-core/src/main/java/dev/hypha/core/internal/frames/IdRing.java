@@ -102,20 +102,32 @@ public final class IdRing<T extends IdRing.Entry> {
     /// Visits the unfinished entries, beginning at a random place.
     ///
     /// @param goesOn returns whether to visit the next entry
-    public void look(Predicate<T> goesOn) {
+    /// @return false if the visit was ended early
+    public boolean look(Predicate<T> goesOn) {
         AtomicReferenceArray<@Nullable T> current = slots;
         int start = ThreadLocalRandom.current().nextInt(current.length());
         for (int i = 0; i < current.length(); i++) {
             @Nullable T entry = current.getAcquire((start + i) & (current.length() - 1));
             if (entry != null && isLive(entry) && !goesOn.test(entry)) {
-                return;
+                return false;
             }
         }
         for (T entry : longLived.values()) {
             if (isLive(entry) && !goesOn.test(entry)) {
-                return;
+                return false;
             }
         }
+        return true;
+    }
+
+    /// Whether all entries have ended. The search begins at a random place, so it is short while there are many.
+    public boolean isEmpty() {
+        return look(_ -> false);
+    }
+
+    /// The number of places that [#all] reads.
+    public int capacity() {
+        return slots.length();
     }
 
     private boolean isLive(T entry) {

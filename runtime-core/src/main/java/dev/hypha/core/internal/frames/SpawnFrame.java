@@ -40,6 +40,7 @@ public final class SpawnFrame {
             Call<?> call,
             long sequence,
             int attempt,
+            int priority,
             boolean detached,
             long deadlineNanos,
             Callers callers,
@@ -49,12 +50,12 @@ public final class SpawnFrame {
         CallOptions options = call.options();
         int flags = (deadlineNanos != 0 ? TIMEOUT : 0)
                 | (attempt > 1 ? ATTEMPT : 0)
+                | (priority != 0 ? PRIORITY : 0)
                 | (detached ? DETACHED : 0)
                 | (callers.isNone() && trace == null && name == null ? 0 : DEMANDS)
                 | (checkpoint != null ? CHECKPOINT : 0);
         if (options != CallOptions.DEFAULT) {
-            flags |= (options.priority() != 0 ? PRIORITY : 0)
-                    | (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
+            flags |= (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
                     | (Demands.has(options.placement()) ? DEMANDS : 0);
         }
         out.begin(FrameType.SPAWN, flags, id);
@@ -70,7 +71,7 @@ public final class SpawnFrame {
             out.writeVarInt(attempt);
         }
         if ((flags & PRIORITY) != 0) {
-            out.writeByte((byte) options.priority());
+            out.writeByte((byte) priority);
         }
         if ((flags & IDEMPOTENCY_KEY) != 0) {
             out.writeString(options.idempotencyKey().orElse(""));
