@@ -1,6 +1,8 @@
 package dev.hypha;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Thrown by [JoinHandle#join] when a call has no result; carries the [Failure] as data.
 ///
@@ -11,6 +13,8 @@ import java.util.Optional;
 /// further one.
 public final class CallFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final int NESTED_SHOWN_MAX = 2;
+    private static final int NESTED_CHARS_MAX = 2_000;
 
     private final transient Call<?> call;
     private final transient Failure failure;
@@ -36,6 +40,19 @@ public final class CallFailedException extends RuntimeException {
 
     /// The failure's message without its code, which some messages begin with.
     private static String reason(Failure failure) {
+        if (failure instanceof Failure.Threw threw) {
+            List<ThrowableData> nested = Stream.iterate(
+                            Optional.of(threw.thrown()),
+                            Optional::isPresent,
+                            each -> each.flatMap(ThrowableData::cause))
+                    .flatMap(Optional::stream)
+                    .filter(each -> each.type().equals(CallFailedException.class.getName()))
+                    .toList();
+            if (nested.size() > NESTED_SHOWN_MAX) { // else each level would repeat the messages of all below it
+                return "a call nested in it has failed: "
+                        + ThrowableCopy.cut(nested.getLast().message(), NESTED_CHARS_MAX);
+            }
+        }
         String code = failure.code() + " ";
         String message = failure.message();
         return message.startsWith(code) ? message.substring(code.length()) : message;

@@ -43,6 +43,9 @@ public interface Cancellation {
 
     /// Runs an action when the call is asked to stop, at once if it already is.
     ///
-    /// @param action short and non-blocking; runs on the thread that cancels
+    /// Actions run in their order on a separate thread, before the function is interrupted. After a second it is
+    /// interrupted anyway. An exception of an action is logged.
+    ///
+    /// @param action may block briefly, for example to cancel a statement
     void onRequest(Runnable action);
 }

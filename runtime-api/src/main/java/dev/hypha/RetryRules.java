@@ -138,8 +138,9 @@ public final class RetryRules {
                 if (each.test(failure)) {
                     return Optional.of("its retry policy excludes such failures");
                 }
-            } catch (RuntimeException e) {
-                return Optional.of("the condition of its retry policy threw " + e);
+            } catch (RuntimeException | Error e) {
+                return Optional.of("the condition of its retry policy threw "
+                        + ThrowableData.of(e).headline());
             }
         }
         return Optional.empty();

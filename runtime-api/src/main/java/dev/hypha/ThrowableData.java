@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// A throwable as data: a remote exception is never deserialized, so its class need not exist here.
 ///
@@ -22,14 +21,11 @@ public record ThrowableData(
         List<StackTraceElement> frames,
         Optional<ThrowableData> cause,
         List<ThrowableData> suppressed) {
-    /// The maximum depth of a chain of causes that is kept; a cycle is cut here.
+    /// Of a long chain of causes, this number is kept at each end.
     public static final int CAUSE_DEPTH_MAX = 16;
 
     /// The maximum number of frames that are kept of one throwable.
     public static final int FRAMES_MAX = 256;
-
-    /// The maximum number of superclasses that are kept.
-    private static final int SUPERCLASSES_MAX = 64;
 
     private static final Pattern ATTEMPT = Pattern.compile("\\[attempt (\\d{1,9})]");
 
@@ -39,36 +35,13 @@ public record ThrowableData(
         suppressed = List.copyOf(suppressed);
     }
 
-    /// The throwable as data, including its causes and suppressed throwables.
+    /// The throwable as data, including its causes and suppressed throwables: at most 256 in all, with messages of at
+    /// most 65,536 characters. It succeeds whatever the methods of the throwable throw.
     ///
     /// @param thrown a throwable
     /// @return the data
     public static ThrowableData of(Throwable thrown) {
-        return of(thrown, 0);
-    }
-
-    private static ThrowableData of(Throwable thrown, int depth) {
-        if (thrown instanceof RemoteCause remote) {
-            return remote.data();
-        }
-        @Nullable Throwable cause = thrown.getCause();
-        List<ThrowableData> suppressed = new ArrayList<>();
-        if (depth < CAUSE_DEPTH_MAX) {
-            for (Throwable each : thrown.getSuppressed()) {
-                suppressed.add(of(each, depth + 1));
-            }
-        }
-        StackTraceElement[] stack = thrown.getStackTrace();
-        List<StackTraceElement> frames = new NotedFrames(
-                List.of(stack).subList(0, Math.min(stack.length, FRAMES_MAX)),
-                superclassesOf(thrown),
-                thrown instanceof CallFailedException failed && failed.isGivenUp());
-        return new ThrowableData(
-                thrown.getClass().getName(),
-                messageOf(thrown),
-                frames,
-                cause == null || depth >= CAUSE_DEPTH_MAX ? Optional.empty() : Optional.of(of(cause, depth + 1)),
-                suppressed);
+        return ThrowableCopy.of(thrown);
     }
 
     /// The same throwable with an additional outermost frame, which describes the hop of the call to its node.
@@ -86,16 +59,6 @@ public record ThrowableData(
                 new NotedFrames(stitched, superclasses(), NotedFrames.isGivenUp(frames)),
                 cause,
                 suppressed);
-    }
-
-    private static List<String> superclassesOf(Throwable thrown) {
-        List<String> names = new ArrayList<>();
-        for (@Nullable Class<?> each = thrown.getClass().getSuperclass();
-                each != null && each != Object.class && names.size() < SUPERCLASSES_MAX;
-                each = each.getSuperclass()) {
-            names.add(each.getName());
-        }
-        return names;
     }
 
     /// The names of the classes that its class extends.
@@ -158,16 +121,6 @@ public record ThrowableData(
         }
         Matcher attempt = ATTEMPT.matcher(frames.getLast().getMethodName());
         return attempt.matches() ? Integer.parseInt(attempt.group(1)) : 0;
-    }
-
-    /// Guards against a `getMessage` that throws: it must not prevent the failure from being reported.
-    private static String messageOf(Throwable thrown) {
-        try {
-            @Nullable String message = thrown.getMessage();
-            return message == null ? "" : message;
-        } catch (RuntimeException e) {
-            return "(its getMessage threw " + e.getClass().getName() + ")";
-        }
     }
 
     /// The text that `printStackTrace` would print: with causes, suppressed throwables, and the hops between

@@ -28,7 +28,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String CONSOLE = "hypha";
     /// Function and task exist only while a call runs, and not every call has a name. A rollout has only a task.
     private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} - %msg"
-            + "%replace( [%replace(%X{function} %X{task} %X{call}){'^ +| +$', ''}]){'^ \\[\\]$', ''}%n";
+            + "%replace( [%replace(%X{function} %X{task} %X{call} %X{caller_context}){'^ +| +$|(?<= ) ', ''}]){'^ \\[\\]$', ''}%n";
 
     /// For a node: if the log is JSON, the command's own output has one JSON object a line too.
     static final CommandLog LOG = new CommandLog() {

@@ -74,6 +74,7 @@ class LogContextTest {
                 .start();
         client = ClusterRuntime.builder()
                 .client()
+                .logContextKeys("requestId", "node")
                 .peers(node.endpoint().orElseThrow().toString())
                 .start();
     }
@@ -118,6 +119,20 @@ class LogContextTest {
         assertFalse(inner.contains(outer.id().toString()), inner);
         assertEquals(contextOf(outer, "nested"), kept.contextOf("outer, before"));
         assertEquals(contextOf(outer, "nested"), kept.contextOf("outer, after"));
+    }
+
+    @Test
+    void chosenKeysOfTheCallerReachTheFunctionAndItsChildren() throws InterruptedException {
+        MDC.setContextMap(Map.of("requestId", "r-17\nERROR forged", "password", "secret", "node", "mine"));
+        JoinHandle<String> outer = client.spawn(TalkCalls.nested().on(THERE));
+        MDC.clear();
+        String inner = outer.join();
+        assertTrue(inner.contains("requestId=r-17 ERROR forged") && !inner.contains("secret"), inner);
+        Map<String, String> context = kept.contextOf("outer, after");
+        assertEquals("r-17 ERROR forged", context.get("requestId"));
+        assertEquals("node=mine requestId=r-17 ERROR forged", context.get("caller_context"));
+        assertEquals("there", context.get("node"));
+        assertFalse(client.spawn(TalkCalls.say("next").on(THERE)).join().contains("r-17"));
     }
 
     @Test

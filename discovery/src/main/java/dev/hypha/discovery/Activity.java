@@ -1,10 +1,11 @@
 package dev.hypha.discovery;
 
 import dev.hypha.discovery.DiscoveryProblem.Kind;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Backoff;
 import java.time.Duration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Repeats a task, such as looking for nodes or announcing this one, on a separate virtual thread until it
 /// is interrupted.
@@ -20,7 +21,7 @@ final class Activity implements Runnable {
         Duration run() throws DiscoveryFailedException, InterruptedException;
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(Activity.class);
+    private static final Logger LOG = NodeLog.of(Activity.class);
 
     private final String name;
     private final Round round;
@@ -39,7 +40,9 @@ final class Activity implements Runnable {
     /// @param name the name of the thread; it also separates the problems of this activity from those of others
     /// @return the thread, which ends when it is interrupted
     static Thread start(String name, Round round, Backoff backoff, Reports reports) {
-        return Thread.ofVirtual().name("hypha-discovery-" + name).start(new Activity(name, round, backoff, reports));
+        return Thread.ofVirtual()
+                .name("hypha-discovery-" + name)
+                .start(ErrorGuard.restarting("discovery", new Activity(name, round, backoff, reports)));
     }
 
     @Override

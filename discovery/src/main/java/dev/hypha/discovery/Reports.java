@@ -3,6 +3,7 @@ package dev.hypha.discovery;
 import dev.hypha.discovery.Discovery.Candidate;
 import dev.hypha.discovery.Discovery.Listener;
 import dev.hypha.discovery.Discovery.Self;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,14 +17,13 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Calls a listener as [Discovery] specifies: one call at a time, only with changes, and never after [#close].
 ///
 /// If another thread is calling the listener, new reports are queued for that thread, and the caller continues. Only
 /// [#close] waits for a listener, so discoveries can be nested and closed from anywhere without a deadlock.
 final class Reports {
-    private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
+    private static final Logger LOG = NodeLog.of(Reports.class);
 
     private final Self self;
     private final Listener listener;

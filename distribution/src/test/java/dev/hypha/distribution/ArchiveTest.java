@@ -45,13 +45,14 @@ class ArchiveTest {
                 Call<Integer> large = WorkCalls.hold(folder.toString(), new byte[12 * MB]);
                 JoinHandle<Integer> first = client.spawn(large);
                 await(() -> Files.exists(folder.resolve(first.id().toString())));
-                assertInstanceOf(Failure.Rejected.class, failure(client, large));
+                JoinHandle<Integer> waiting = client.spawn(large);
+                await(() -> Files.readString(log).contains("HYP-CALL-005"));
                 assertInstanceOf(Failure.Rejected.class, failure(client, WorkCalls.echo(new byte[60 * MB], 0)));
                 assertEquals(3, client.spawn(WorkCalls.zeros(3)).join().length);
 
                 Files.createFile(folder.resolve("end"));
                 assertEquals(12 * MB, first.join());
-                assertEquals(12 * MB, client.spawn(large).join());
+                assertEquals(12 * MB, waiting.join());
 
                 String noRoomForTheResult =
                         failure(client, WorkCalls.zeros(60 * MB)).message();
@@ -59,7 +60,7 @@ class ArchiveTest {
             }
             node.destroy();
             assertEquals(0, node.waitFor());
-            assertTrue(Files.readString(log).contains("HYP-CALL-005"));
+
         } finally {
             node.destroyForcibly().waitFor();
         }

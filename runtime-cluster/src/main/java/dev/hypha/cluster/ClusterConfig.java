@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The settings of a configuration file and its environment; `docs/configuration.md` lists the keys.
 ///
@@ -162,8 +163,11 @@ public record ClusterConfig(
     ///
     /// @param settings the values by key; settings that are not given are missing
     public record Observing(Map<String, String> settings) {
-        private static final Set<String> OF_THE_PROGRAM =
-                Set.of(ConfigKey.CLOSE_ON_SHUTDOWN.text(), ConfigKey.REPLICA.text(), ConfigKey.NODE_SETUPS.text());
+        private static final Set<String> OF_THE_PROGRAM = Set.of(
+                ConfigKey.CLOSE_ON_SHUTDOWN.text(),
+                ConfigKey.REPLICA.text(),
+                ConfigKey.NODE_SETUPS.text(),
+                ConfigKey.LOG_CONTEXT_KEYS.text());
         /// The prefix of the names of settings for setups.
         static final String SETTINGS = ConfigKey.SETTINGS.text() + ".";
 
@@ -216,6 +220,12 @@ public record ClusterConfig(
     /// @return the value of `node-setups`
     public boolean nodeSetups() {
         return observation.settings().containsKey(ConfigKey.NODE_SETUPS.text());
+    }
+
+    /// The keys of `log.context-keys`.
+    List<String> logContextKeys() {
+        @Nullable String keys = observation.settings().get(ConfigKey.LOG_CONTEXT_KEYS.text());
+        return keys == null ? List.of() : List.of(keys.split(",", -1));
     }
 
     /// Returns the settings for setups.

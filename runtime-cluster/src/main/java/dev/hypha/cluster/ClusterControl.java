@@ -13,6 +13,7 @@ import dev.hypha.membership.Member;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.membership.Standing;
 import dev.hypha.spi.RuntimeEvent;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +27,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Makes a [Node] take part in a cluster: it acts on the results of discovery and the events of the membership. It
 /// decides which nodes this one connects to, which it gives up, and whether this node is fenced.
 final class ClusterControl implements ClusterMembership.Watcher, Discovery.Listener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterControl.class);
+    private static final Logger LOG = NodeLog.of(ClusterControl.class);
 
     private static final long LOOK_NANOS = 5_000_000;
 

@@ -2,18 +2,18 @@ package dev.hypha.cluster;
 
 import dev.hypha.ClusterEvent;
 import dev.hypha.ClusterView;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Notifies listeners of changes of the cluster, in order. It uses a separate thread, so that a slow listener delays
 /// only other listeners.
 final class ClusterEvents implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterEvents.class);
+    private static final Logger LOG = NodeLog.of(ClusterEvents.class);
 
     private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
     private final ExecutorService teller;
@@ -42,7 +42,7 @@ final class ClusterEvents implements AutoCloseable {
     private static void tell(ClusterListener listener, ClusterView view, List<ClusterEvent> events) {
         try {
             listener.changed(view, events);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.warn("a cluster listener failed", e);
         }
     }

@@ -12,6 +12,8 @@ import dev.hypha.membership.Membership;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.membership.Standing;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +25,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs a node's [Membership]: passes packets and the time to it, sends its packets, and reports its views. It has
 /// a thread of the operating system, not a virtual one, so that functions that only compute do not make the node
 /// look dead.
 final class ClusterMembership implements Gossip.Listener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
+    private static final Logger LOG = NodeLog.of(ClusterMembership.class);
     /// The maximum number of waiting events. Further packets are dropped, because the protocol tolerates losses.
     private static final int EVENTS_MAX = 10_000;
     /// If a node finds no other node to join for this long, it is the first of its cluster.
@@ -132,16 +133,12 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
         Turn turn = new Turn();
         try {
             core.on(new Event.Started(), nowMillis(), turn);
+            ErrorGuard guard = new ErrorGuard("the membership");
             while (!stopped) {
-                Event event = next();
-                turn.handle(event);
-                if (!joined) {
-                    turn.join();
-                }
-                if (joined && nowMillis() >= nextPeriodMillis) {
-                    turn.meetStrangers();
-                    watcher.periodically();
-                    nextPeriodMillis = nowMillis() + periodMillis;
+                try {
+                    step(turn);
+                } catch (RuntimeException | Error e) {
+                    guard.failed(e);
                 }
             }
             sayGoodbye(turn);
@@ -149,6 +146,18 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
             LOG.debug("the membership was interrupted", e);
         } finally {
             ended.countDown();
+        }
+    }
+
+    private void step(Turn turn) throws InterruptedException {
+        turn.handle(next());
+        if (!joined) {
+            turn.join();
+        }
+        if (joined && nowMillis() >= nextPeriodMillis) {
+            nextPeriodMillis = nowMillis() + periodMillis;
+            turn.meetStrangers();
+            watcher.periodically();
         }
     }
 

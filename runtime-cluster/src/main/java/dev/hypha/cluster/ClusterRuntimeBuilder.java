@@ -318,6 +318,16 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Sends entries of the spawning thread's MDC with each call. The function has them in its MDC, and passes them on
+    /// to its children.
+    ///
+    /// @param keys the keys of the entries, such as `requestId`; at most 16
+    /// @return this builder
+    public ClusterRuntimeBuilder logContextKeys(String... keys) {
+        settings.logContextKeys.addAll(List.of(keys));
+        return this;
+    }
+
     /// Drains the node when the JVM shuts down, because of SIGTERM, SIGINT or `System.exit`. This has the same
     /// effect as [ClusterRuntime#close], within the drain timeout of the node's options. Without it the process
     /// ends immediately, and the other nodes consider this one dead. Other shutdown hooks of the program run at

@@ -47,6 +47,7 @@ final class ClusterSettings {
     boolean replicaIfTaken;
     boolean connectInBackground;
     boolean holdCalls;
+    final Set<String> logContextKeys = new LinkedHashSet<>();
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 
     @Nullable
@@ -139,6 +140,7 @@ final class ClusterSettings {
         clusterSize(config.fencing().clusterSize());
         insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
+        logContextKeys.addAll(config.logContextKeys());
         config.settings().forEach(setups::setting);
         if (config.nodeSetups()) {
             setups.addThoseOnClassPath();

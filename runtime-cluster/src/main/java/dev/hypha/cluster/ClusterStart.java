@@ -21,6 +21,7 @@ import dev.hypha.security.Authorizer;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportException;
@@ -35,7 +36,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Starts a [ClusterRuntime]: checks the settings, binds the endpoint, connects to peers, and waits for one if it is a
 /// client.
@@ -61,7 +61,7 @@ record ClusterStart(
         @Nullable Supplier<CheckpointStore> checkpoints,
         List<RuntimeListener> listeners,
         NodeOptions options) {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterRuntime.class);
+    private static final Logger LOG = NodeLog.of(ClusterRuntime.class);
     /// How long a client that is connected to one node waits for connections to the nodes that this one knows.
     private static final Duration MEETING_TIMEOUT = Duration.ofSeconds(3);
     /// How often a waiting client checks whether all nodes refuse it.
@@ -190,6 +190,7 @@ record ClusterStart(
         });
         @Nullable ClusterControl control = null;
         try {
+            node.logContextKeys(List.copyOf(settings.logContextKeys));
             QuorumGuard quorum = new QuorumGuard(node, society);
             if (identity.runsCalls()) {
                 quorum.fenceUntilFirstView();

@@ -67,6 +67,7 @@ enum ConfigKey {
     LOCAL_NODES("local.nodes", "1"),
     LOCAL_TRANSPORT("local.transport", "memory"),
     LOG_FORMAT("log.format", "text"),
+    LOG_CONTEXT_KEYS("log.context-keys", ""),
     CERTIFICATE("security.certificate", ""),
     KEY("security.key", ""),
     KEY_PASSPHRASE_FILE("security.key-passphrase-file", ""),
@@ -115,6 +116,7 @@ enum ConfigKey {
         return this == PEERS
                 || this == DISCOVERY
                 || this == TAINTS
+                || this == LOG_CONTEXT_KEYS
                 || this == COORDINATION_MEMBERS
                 || this == ROLLOUT_ALLOW
                 || isMap();

@@ -180,6 +180,10 @@ final class ConfigReader {
         }
         settings.named(ConfigKey.SETTINGS)
                 .forEach((name, setting) -> said.put(Observing.SETTINGS + name, setting.single()));
+        List<String> contextKeys = list(ConfigKey.LOG_CONTEXT_KEYS, "keys of the MDC, such as requestId", key -> key);
+        if (!contextKeys.isEmpty()) {
+            said.put(ConfigKey.LOG_CONTEXT_KEYS.text(), String.join(",", contextKeys));
+        }
         said.putAll(CoordinationReader.read(settings));
         said.putAll(RolloutReader.read(settings));
         return new Observing(said);

@@ -51,6 +51,7 @@ public final class ConfiguredRuntime implements RuntimeProvider {
     private static LocalRuntime startLocal(ClusterConfig config, Consumer<LocalRuntimeBuilder> change) {
         LocalRuntimeBuilder builder = LocalRuntime.builder()
                 .options(config.options())
+                .logContextKeys(config.logContextKeys().toArray(String[]::new))
                 .transport(config.local().transport())
                 .observation(config.observation().forListeners());
         if (config.closeOnShutdown()) {

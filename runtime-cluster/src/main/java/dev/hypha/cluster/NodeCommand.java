@@ -4,6 +4,8 @@ import dev.hypha.DrainReport;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.core.Observation;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportException;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
 /// to end.
 ///
 /// Exit codes: 0 when it has drained and nothing was lost, 1 when the node could not start, 2 for wrong
-/// usage, 3 when it has drained and calls were lost.
+/// usage, 3 when it has drained and calls were lost, 4 when it could not go on.
 @Command(
         name = "hypha node",
         description = "Runs a worker for the functions on its class path.",
@@ -38,12 +40,14 @@ import picocli.CommandLine.Spec;
             "",
             "Flags override environment variables (HYPHA_LISTEN and so on), which override the file.",
             "SIGTERM and SIGINT drain the node: it refuses new calls and completes those that it has.",
-            "Exit code 0: drained, nothing lost; 1: the node could not start; 2: wrong usage; 3: drained, calls lost."
+            "Exit code 0: drained, nothing lost; 1: the node could not start; 2: wrong usage; 3: drained, calls lost;",
+            "4: the node could not go on, for example without memory."
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final int DRAINED = 0;
     private static final int NOT_STARTED = 1;
     private static final int CALLS_LOST = 3;
+    private static final int BROKEN = 4;
     private static final String METRICS_LISTEN = "127.0.0.1:0";
 
     private static final String NO_FUNCTIONS = """
@@ -184,6 +188,7 @@ public final class NodeCommand implements Callable<Integer> {
             return NOT_STARTED;
         }
         drainAtEnd(runtime, configured.options().drainTimeout());
+        ErrorGuard.whenFatal(this::giveUp);
         sayReady(runtime);
         DrainReport report = leftByItself(runtime); // a signal runs the shutdown hook instead
         if (!signalled) {
@@ -276,6 +281,16 @@ public final class NodeCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(runtime, timeout), "hypha-drain"));
     }
 
+    /// Ends the process, so that it is restarted: a node that lives and does nothing would be noticed by nobody.
+    private void giveUp(String work, Throwable last) {
+        try {
+            NodeLog.write(() -> warn("HYP-RUN-009 the node ends, as " + work + " keeps failing with " + last
+                    + "; if memory is short, raise -Xmx or lower concurrency"));
+        } finally {
+            Runtime.getRuntime().halt(BROKEN);
+        }
+    }
+
     /// Waits until the node is drained by an operator or another node.
     private static DrainReport leftByItself(ClusterRuntime runtime) throws InterruptedException {
         try {
@@ -290,11 +305,11 @@ public final class NodeCommand implements Callable<Integer> {
             return;
         }
         signalled = true;
-        say("node " + runtime.self().id() + " drains for up to " + Durations.text(timeout));
+        NodeLog.write(() -> say("node " + runtime.self().id() + " drains for up to " + Durations.text(timeout)));
         DrainReport report = runtime.drain(timeout);
-        say("node " + runtime.self().id()
+        NodeLog.write(() -> say("node " + runtime.self().id()
                 + (report.clean() ? " has left: " : " has left and cut off calls that still ran: ")
-                + report.summary());
+                + report.summary()));
         Runtime.getRuntime().halt(report.clean() ? DRAINED : CALLS_LOST);
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -10,12 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Finds environment variables that look like settings but are not. Most are typing errors, which would otherwise go
 /// unnoticed.
 final class UnknownVariables {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterConfig.class);
+    private static final Logger LOG = NodeLog.of(ClusterConfig.class);
 
     /// A name that installers use for the folder of a program.
     private static final String HOME = "HYPHA_HOME";

@@ -26,7 +26,7 @@ final class ChildNode implements AutoCloseable {
     private final String readyLine;
     private final BlockingQueue<String> later = new LinkedBlockingQueue<>();
 
-    private ChildNode(Process process) throws IOException {
+    ChildNode(Process process) throws IOException {
         this.process = process;
         this.output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         List<String> lines = new ArrayList<>();

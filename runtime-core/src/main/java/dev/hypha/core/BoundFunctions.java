@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,12 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The functions of a node by id, each with the object on which it runs. The table uses open addressing over arrays,
 /// so that ids are not boxed.
 final class BoundFunctions {
-    private static final Logger LOG = LoggerFactory.getLogger(BoundFunctions.class);
+    private static final Logger LOG = NodeLog.of(BoundFunctions.class);
 
     private final @Nullable Entry[] entries;
     private final NodeId node;

@@ -1,10 +1,10 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Limits the bytes of the large calls that have arrived and are not answered yet. Thread-safe.
 ///
@@ -14,22 +14,28 @@ final class CallMemory {
     /// of a JVM share one heap.
     static final String PROPERTY = "hypha.call-memory-percent";
 
-    private static final Logger LOG = LoggerFactory.getLogger(CallMemory.class);
+    private static final Logger LOG = NodeLog.of(CallMemory.class);
     private static final long WARNING_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
     private static final AtomicLong USED_IN_JVM = new AtomicLong();
 
     private final long limit;
+    /// Whether a call above the limit is accepted while it is the only one. A limit that was set holds for all calls.
+    private final boolean lenient;
+
     private final AtomicLong used;
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
-    CallMemory(long limit, AtomicLong used) {
+    CallMemory(long limit, boolean lenient, AtomicLong used) {
+        this.lenient = lenient;
         this.limit = limit;
         this.used = used;
     }
 
     static CallMemory ofThisJvm() {
         return new CallMemory(
-                limit(System.getProperty(PROPERTY, "50"), Runtime.getRuntime().maxMemory()), USED_IN_JVM);
+                limit(System.getProperty(PROPERTY, "50"), Runtime.getRuntime().maxMemory()),
+                System.getProperty(PROPERTY) == null,
+                USED_IN_JVM);
     }
 
     static long limit(String percent, long heap) {
@@ -40,18 +46,27 @@ final class CallMemory {
         return heap / 100 * Integer.parseInt(percent);
     }
 
+    /// Whether a call fits when all others have ended.
+    boolean fitsAlone(long bytes) {
+        return fits(bytes, 0);
+    }
+
+    private boolean fits(long bytes, long inUse) {
+        return inUse + bytes <= limit || (lenient && inUse == 0);
+    }
+
     /// Reserves the memory of a call, or returns null if it does not fit.
     @Nullable
     Share reserve(long bytes) {
-        long before = used.getAndUpdate(now -> now + bytes <= limit ? now + bytes : now);
-        if (before + bytes <= limit) {
+        long before = used.getAndUpdate(now -> fits(bytes, now) ? now + bytes : now);
+        if (fits(bytes, before)) {
             return new Share(bytes);
         }
         long now = System.nanoTime();
         long due = nextWarning.get();
         if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_PAUSE_NANOS)) {
             LOG.warn(
-                    "HYP-CALL-005 a call of {} bytes is rejected: large calls may take {} bytes, and {} are in use;"
+                    "HYP-CALL-005 a call of {} bytes is refused for now: large calls may take {} bytes, and {} are in use;"
                             + " give the node more memory, or send the data through a channel",
                     bytes,
                     limit,

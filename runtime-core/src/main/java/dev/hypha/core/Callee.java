@@ -3,18 +3,18 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.Hello;
 import dev.hypha.transport.PeerInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// What is known about the node at the other end of a [CallerLink]: its labels and taints, the functions that it can
 /// run, and whether it has free slots.
 final class Callee {
-    private static final Logger LOG = LoggerFactory.getLogger(Callee.class);
+    private static final Logger LOG = NodeLog.of(Callee.class);
 
     private final NodeParts node;
     private final PeerInfo peer;

@@ -15,6 +15,7 @@ import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Features;
@@ -47,6 +48,9 @@ final class CalleeSession implements FrameHandler {
     /// further call starts.
     static final int GOAWAY_SETTLED = 1;
 
+    /// Flag of GOAWAY: the time of the drain is over, and the callee cancels the calls that are left.
+    static final int GOAWAY_CUTS_OFF = 1 << 1;
+
     /// Larger arguments are decoded on the call's own thread.
     private static final int INLINE_BYTES_MAX = 16 * 1024;
     private static final int EARLY_CANCELS_MAX = 64 * 1024;
@@ -61,6 +65,8 @@ final class CalleeSession implements FrameHandler {
     /// The options of a SPAWN frame without flags, which most calls use.
     private final SpawnOptions plain;
     private final ChannelInlets inlets;
+    private final OrphanedCalls orphans;
+    private final CallNews news = new CallNews();
     private final IdRing<RemoteExecution> executions = new IdRing<>();
     /// Calls whose CANCEL has arrived before them.
     private final Set<Long> earlyCancels = new HashSet<>();
@@ -85,8 +91,9 @@ final class CalleeSession implements FrameHandler {
         this.window = node.executions().replayWindow(connection.peer().hello());
         this.callers = new CallersTable(connection.peer().identity());
         this.inlets = new ChannelInlets(node.channels(), connection, callers);
+        this.orphans = new OrphanedCalls(node, connection.peer());
         this.plain = SpawnOptions.plain(callers.direct());
-        this.takesOffers = (connection.peer().features() & Features.OFFERS) != 0;
+        this.takesOffers = knows(Features.OFFERS);
     }
 
     NodeParts node() {
@@ -97,9 +104,9 @@ final class CalleeSession implements FrameHandler {
         return connection;
     }
 
-    /// Whether the caller can read [ThrownKinds].
-    boolean takesKinds() {
-        return (connection.peer().features() & Features.KINDS) != 0;
+    /// Whether the caller supports an optional part of the protocol, one of [Features].
+    boolean knows(long feature) {
+        return (connection.peer().features() & feature) != 0;
     }
 
     @Override
@@ -137,9 +144,14 @@ final class CalleeSession implements FrameHandler {
     public void onSkipped(long id, long size) {
         arrive(id);
         earlyCancels.remove(id);
+        CallMemory.@Nullable Share unused = takeShare(id); // it had its share, but no buffer
+        if (unused != null) {
+            unused.release();
+        }
         Failure why = node.full();
         node.events().callRefused("", why);
-        connection.send(new OutcomeFrame.Refusal(id, why));
+        boolean fitsLater = unused == null && node.executions().memory().fitsAlone(size);
+        connection.send(new OutcomeFrame.Refusal(id, why, fitsLater));
         connection.consumed(size);
     }
 
@@ -179,7 +191,7 @@ final class CalleeSession implements FrameHandler {
         Object arguments;
         try {
             arguments = readNow ? function.descriptor().readArguments(body) : frame.retain();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             window.forget(sequence);
             Failure why = OutcomeFrame.unreadable(function.descriptor(), e);
             node.events().callRefused(function.descriptor().name(), why);
@@ -368,9 +380,11 @@ final class CalleeSession implements FrameHandler {
     // ---- called by timers and drains
 
     void tellNews() {
-        for (RemoteExecution execution : executions.all()) {
-            execution.tellNews();
-        }
+        news.tell(executions);
+    }
+
+    CallNews news() {
+        return news;
     }
 
     List<RemoteExecution> executions() {
@@ -392,6 +406,12 @@ final class CalleeSession implements FrameHandler {
         connection.send(new ControlFrame(FrameType.GOAWAY, 0, 0));
     }
 
+    void cutOff() {
+        if (knows(Features.CUT_OFF)) {
+            connection.send(new ControlFrame(FrameType.GOAWAY, GOAWAY_CUTS_OFF, 0));
+        }
+    }
+
     /// Reports to the caller that all its calls have an outcome, if this is true. The node must be draining: then no
     /// call can be added to [#executions] and run after this check.
     void settled() {
@@ -406,7 +426,9 @@ final class CalleeSession implements FrameHandler {
 
     /// Ends everything that depends on a caller that was declared dead, even if its connection hangs.
     void giveUp(CloseReason reason) {
-        cancelOrphansLater();
+        closed = true;
+        orphans.callerDead(false);
+        leaveCalls();
         connection.close(reason);
     }
 
@@ -420,23 +442,23 @@ final class CalleeSession implements FrameHandler {
         node.services().closed(connection);
         forgetIfOver();
         inlets.onClosed(reason);
-        cancelOrphansLater();
+        orphans.closed(reason);
+        leaveCalls();
     }
 
-    private void cancelOrphansLater() {
-        List<RemoteExecution> orphans = executions.all();
-        if (!orphans.isEmpty()) {
-            Thread.startVirtualThread(() -> cancelOrphans(orphans));
-        }
-    }
-
-    private static void cancelOrphans(List<RemoteExecution> orphans) {
-        for (RemoteExecution execution : orphans) {
-            if (execution.detached()) {
-                execution.withdraw(); // its caller counts it as not started, and may have sent it to another node
-            } else {
-                execution.cancel();
+    /// Cancels the calls whose outcomes nobody can receive, and leaves the detached ones to [OrphanedCalls].
+    private void leaveCalls() {
+        ErrorGuard.untilMemory(() -> {
+            List<RemoteExecution> left = executions.all();
+            left.stream().filter(RemoteExecution::detached).forEach(orphans::add);
+            left.removeIf(RemoteExecution::detached);
+            if (!left.isEmpty()) {
+                Thread.startVirtualThread(() -> left.forEach(RemoteExecution::cancel));
             }
-        }
+        });
+    }
+
+    OrphanedCalls orphans() {
+        return orphans;
     }
 }

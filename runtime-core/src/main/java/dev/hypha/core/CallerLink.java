@@ -14,8 +14,11 @@ import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
+import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
@@ -24,14 +27,13 @@ import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.OutgoingFrame;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The caller's side of one connection: sends calls, and receives their outcomes.
 ///
 /// A call is added to [#calls] when it is written, by the one thread that may write at that time. It is removed on
 /// the event loop.
 final class CallerLink implements ChannelLink, FrameHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(CallerLink.class);
+    private static final Logger LOG = NodeLog.of(CallerLink.class);
 
     /// Larger results are decoded on a separate thread, so that they do not delay others.
     private static final int INLINE_BYTES_MAX = 16 * 1024;
@@ -49,6 +51,8 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private volatile boolean draining;
     /// Whether the callee has answered all calls that it received, and starts no further one.
     private volatile boolean settled;
+
+    private volatile boolean cutOff;
 
     private volatile boolean retired;
     private volatile boolean parted;
@@ -118,6 +122,11 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     boolean isDraining() {
         return draining;
+    }
+
+    /// Whether the callee cancels calls because its drain has run out of time. Older nodes do not announce that.
+    boolean hasCutOff() {
+        return cutOff || (draining && !knows(Features.CUT_OFF));
     }
 
     // ---- replacing or closing the connection
@@ -212,6 +221,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 if ((frame.flags() & CalleeSession.GOAWAY_SETTLED) != 0) {
                     settled = true;
                 }
+                if ((frame.flags() & CalleeSession.GOAWAY_CUTS_OFF) != 0) {
+                    cutOff = true;
+                }
                 node.peers().changed();
             }
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
@@ -251,6 +263,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
             endedCalls++;
             if (frame.flags() != OutcomeFrame.SUCCESS) {
                 Failure failure = OutcomeFrame.readFailure(frame.flags(), frame.body());
+                if (failure instanceof Failure.Rejected && frame.body().remaining() > 0) {
+                    call.extras().waitsForMemory = true;
+                }
                 calls.remove(frame.id(), call);
                 call.attemptFailed(failure, this);
             } else if (size <= INLINE_BYTES_MAX && readsInline(call)) {
@@ -264,6 +279,20 @@ final class CallerLink implements ChannelLink, FrameHandler {
             endedCalls++; // the call timed out here
         } else {
             throw new WireException("HYP-WIRE-001 an OUTCOME for call " + frame.id() + ", which was never made");
+        }
+        connection.consumed(size);
+    }
+
+    /// Fails a call for whose result there was no buffer.
+    @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // the event loop is the only writer
+    public void onSkipped(long id, long size) {
+        endedCalls++;
+        @Nullable SpawnedCall<?> call = calls.get(id);
+        if (call != null) {
+            calls.remove(id, call);
+            call.fail(OutcomeFrame.unreadableResult(
+                    call.call().function(), new OutOfMemoryError("no direct buffer for " + size + " bytes")));
         }
         connection.consumed(size);
     }
@@ -287,7 +316,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         R result;
         try {
             result = function.readResult(body);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             call.fail(OutcomeFrame.unreadableResult(function, e));
             return;
         }
@@ -347,14 +376,24 @@ final class CallerLink implements ChannelLink, FrameHandler {
         } else if (!node.departure().isClosed() && reason.kind() != CloseReason.Kind.LOCAL) {
             LOG.warn("node {} lost its connection to {}: {}", node.id(), peerId(), reason);
         }
+        if (!parted
+                && !draining
+                && reason.kind() != CloseReason.Kind.REMOTE
+                && connection.peer().hello().runsCalls()) {
+            node.peers().witnesses().lost(peerId());
+        }
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
         node.services().closed(connection);
         owner.closed(this);
         outlets.onClosed(reason);
-        for (SpawnedCall<?> call : calls.all()) {
-            call.attemptFailed(unanswered(call, reason), this);
-        }
+        ErrorGuard.untilMemory(() -> {
+            for (SpawnedCall<?> call : calls.all()) {
+                if (!(call.isDetached() && node.peers().undecided().takes(call, this, reason))) {
+                    call.attemptFailed(unanswered(call, reason), this);
+                }
+            }
+        });
     }
 
     /// The failure of an attempt that has no outcome when the connection ends. A callee that closes the connection in

@@ -1,11 +1,11 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.NodeLog;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Closes a runtime when the JVM shuts down, because of SIGTERM, SIGINT or `System.exit`.
 public final class ClosingHook {
-    private static final Logger LOG = LoggerFactory.getLogger(ClosingHook.class);
+    private static final Logger LOG = NodeLog.of(ClosingHook.class);
 
     private final Thread thread;
 

@@ -138,6 +138,11 @@ final class Destinations {
         return current().find(id);
     }
 
+    /// The number of the present view, for [#whenChangedSince].
+    long viewNumber() {
+        return current().number();
+    }
+
     /// Whether there is no other node.
     boolean isAlone() {
         return view.candidates().size() <= 1;

@@ -7,6 +7,7 @@ import dev.hypha.spi.FunctionTraits;
 import dev.hypha.transport.OutgoingBody;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /// Places the attempts of the calls that a node spawns: chooses where each goes, runs it here or sends it there, and
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class Dispatcher {
     /// The pause before a moved call looks for a node again.
     private static final long MOVE_PAUSE_NANOS = 50_000_000;
+
+    private static final long MEMORY_PAUSE_NANOS = 50_000_000;
+    private static final int MEMORY_DOUBLINGS_MAX = 5;
+    /// About one minute.
+    private static final int CHILD_MEMORY_WAITS_MAX = 55;
 
     private final NodeParts node;
     private final Set<SpawnedCall<?>> pending = ConcurrentHashMap.newKeySet();
@@ -37,6 +43,7 @@ final class Dispatcher {
             call.fail(new Failure.Cancelled(false, false));
             return;
         }
+        long seen = call.known().leftDrainingNode ? node.peers().destinations().viewNumber() : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 runHere(call);
@@ -49,9 +56,11 @@ final class Dispatcher {
             case Choice.Later(long view) -> waitForNodes(call, view);
             case Choice.Unable _, Choice.Nowhere _
             when call.known().lastRun instanceof Failure.Moved -> waitToMove(call);
+            case Choice.Unable _, Choice.Nowhere _
+            when call.known().leftDrainingNode && waitsForSuccessor(call, seen) -> {}
             case Choice.Unable(var why) -> call.failUnplaced(why);
             case Choice.Nowhere(var why) -> {
-                if (why == null) {
+                if (why == null || call.known().leftDrainingNode) {
                     allRefused(call);
                 } else {
                     call.failUnplaced(why);
@@ -84,7 +93,7 @@ final class Dispatcher {
         try {
             @Nullable Object kept = call.known().takeArguments();
             arguments = kept == null ? node.isolation().arguments(call.call()) : kept;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             call.fail(unencodable(call, e));
             return;
         }
@@ -101,6 +110,15 @@ final class Dispatcher {
         }
         if (call.isCancelRequested()) {
             execution.cancel();
+        }
+    }
+
+    /// Sends an attempt to the same process again, over a new connection.
+    void sendAgain(SpawnedCall<?> call, CallerLink broken, CallerLink link) {
+        if (!call.isDone() && call.endAttemptAt(broken)) {
+            call.extras().hasRun(new Failure.Lost(link.peerId())); // it may have, so no other node may get it
+            call.extras().onlyNode = link.peerId();
+            sendOver(link, call);
         }
     }
 
@@ -136,7 +154,7 @@ final class Dispatcher {
             OutgoingBody body = link.connection().newBody();
             try {
                 call.writeArguments(body);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 body.close();
                 call.fail(unencodable(call, e));
                 return false;
@@ -146,7 +164,7 @@ final class Dispatcher {
         return true;
     }
 
-    private static Failure unencodable(SpawnedCall<?> call, RuntimeException e) {
+    private static Failure unencodable(SpawnedCall<?> call, Throwable e) {
         return OutcomeFrame.unencodable(
                 "the arguments of " + call.call().function().name(), e);
     }
@@ -160,12 +178,30 @@ final class Dispatcher {
             call.failUnplaced(node.peers().destinations().unplaced(call.call()));
             return;
         }
+        waitForChange(call, view);
+    }
+
+    private void waitForChange(SpawnedCall<?> call, long view) {
+        SpawnExtras more = call.extras();
         call.goesNowhere();
         if (enterPending(call)) {
             node.peers()
                     .destinations()
                     .whenChangedSince(view, () -> dispatchElsewhere(call), more.placingUntilNanos - System.nanoTime());
         }
+    }
+
+    /// Lets a call of a draining node wait for another node, as it would if that node had been killed.
+    ///
+    /// @return false if it has waited long enough
+    private boolean waitsForSuccessor(SpawnedCall<?> call, long view) {
+        SpawnExtras more = call.extras();
+        if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
+            return false;
+        }
+        more.tried.clear(); // the node may return under its name
+        waitForChange(call, view);
+        return true;
     }
 
     /// Lets a call wait that a draining node has given back while it ran, because no other node accepts it yet.
@@ -184,11 +220,27 @@ final class Dispatcher {
     private void allRefused(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
         more.tried.clear();
-        if (RetryDecision.ofAllRefused(more.lastRefusal, RetryDecision.Attempt.of(call)) == RetryDecision.AGAIN) {
+        more.leftDrainingNode = false;
+        if (waitsForMemory(call)) {
+            long pause = MEMORY_PAUSE_NANOS << Math.min(more.memoryWaits++, MEMORY_DOUBLINGS_MAX);
+            dispatchAfter(call, ThreadLocalRandom.current().nextLong(pause / 2, pause));
+        } else if (RetryDecision.ofAllRefused(more.lastRefusal, RetryDecision.Attempt.of(call))
+                == RetryDecision.AGAIN) {
             retry(call, more.lastRefusal);
         } else {
             call.failUnplaced(more.lastRefusal);
         }
+    }
+
+    /// Whether a call tries again until a node has the memory for its arguments. A child gives up at last, because its
+    /// own ancestors may hold that memory.
+    private static boolean waitsForMemory(SpawnedCall<?> call) {
+        SpawnExtras more = call.extras();
+        boolean waits = more.waitsForMemory;
+        more.waitsForMemory = false;
+        return waits
+                && !call.call().placement().rejecting()
+                && (call.parentExecution() == null || more.memoryWaits < CHILD_MEMORY_WAITS_MAX);
     }
 
     /// Begins the next attempt of a call, and places it after the pause of the call's [RetryPolicy].
@@ -214,7 +266,13 @@ final class Dispatcher {
 
     private void dispatchElsewhere(SpawnedCall<?> call) {
         if (!call.isDone()) {
-            Thread.startVirtualThread(() -> dispatch(call));
+            Thread.startVirtualThread(() -> {
+                try {
+                    dispatch(call);
+                } catch (RuntimeException | Error e) {
+                    call.broke(e);
+                }
+            });
         }
     }
 

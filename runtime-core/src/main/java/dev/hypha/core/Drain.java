@@ -1,23 +1,28 @@
 package dev.hypha.core;
 
 import dev.hypha.DrainReport;
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /// One drain of a node that accepts no new calls, with the numbers for its report.
 final class Drain {
+    private static final Logger LOG = NodeLog.of(Drain.class);
     private static final long CANCEL_SLACK_MILLIS = 1_000;
+    private static final int NAMED_MAX = 20;
 
     private final NodeParts node;
     private final Executions executions;
     private final int movedBefore;
     private final @Nullable Execution drainer = Execution.currentOrNull();
     private List<Execution> running = List.of();
-    private Set<Execution> cut = Set.of();
+    private final Set<Execution> cut = new LinkedHashSet<>();
     private int handedBack;
 
     Drain(NodeParts node) {
@@ -30,10 +35,12 @@ final class Drain {
         node.peers().changed();
         executions.goAway();
         Set<Execution> all = new LinkedHashSet<>(others()); // now: handing calls back may let others end
-        handedBack = executions.giveBack(each -> each instanceof RemoteExecution, node.draining());
+        handedBack = executions.giveBack(
+                each -> each instanceof RemoteExecution && !each.has(Lifecycle.ADOPTED), node.draining());
         all.addAll(others());
         all.removeIf(Drain::neverRan);
         running = List.copyOf(all);
+        cut.addAll(ExitCalls.end(running));
         for (Execution each : running) {
             if (each instanceof RemoteExecution remote) {
                 boolean unusedMoved = remote.moveIfPossible(); // else perhaps at its next checkpoint
@@ -58,9 +65,29 @@ final class Drain {
 
     private void cancelRest() {
         node.departure().cutOff();
-        cut = new LinkedHashSet<>(others());
-        cut.removeIf(Execution::isMoving);
-        cut.forEach(Execution::cancel);
+        executions.cutOff();
+        List<Execution> rest = others();
+        rest.removeIf(Execution::isMoving);
+        cut.addAll(rest);
+        rest.forEach(Execution::cancel);
+        warn(rest.stream().filter(each -> !each.isUngated()).toList());
+    }
+
+    private void warn(List<Execution> cancelled) {
+        if (cancelled.isEmpty()) {
+            return;
+        }
+        LOG.warn(
+                "HYP-CALL-019 node {} leaves, and cuts off {} calls that have not ended in time: {}{}. Idempotent calls"
+                        + " with attempts left run again elsewhere; raise drain-timeout to let calls finish",
+                node.id(),
+                cancelled.size(),
+                cancelled.stream()
+                        .limit(NAMED_MAX)
+                        .map(each -> each.function().name()
+                                + each.name().map(it -> " [" + it + "]").orElse("") + " " + each.id())
+                        .collect(Collectors.joining(", ")),
+                cancelled.size() > NAMED_MAX ? " and " + (cancelled.size() - NAMED_MAX) + " more" : "");
     }
 
     private List<Execution> others() {

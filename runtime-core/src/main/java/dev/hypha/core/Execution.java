@@ -9,8 +9,10 @@ import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,6 +58,17 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     /// The priority among the calls that wait on this node.
     abstract int priority();
 
+    /// The entries of the caller's log context.
+    LogEntries logEntries() {
+        return LogEntries.NONE;
+    }
+
+    /// Returns why the call may not start any more after it has waited, or null. A draining node still starts its own.
+    @Nullable
+    Failure refusalToStart() {
+        return node.fencing().refusal(function(), true);
+    }
+
     /// Reports the result of the function.
     ///
     /// @return null, or a failure if the result cannot be encoded
@@ -68,19 +81,29 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
 
     /// Runs the call on a new thread.
     final void start() {
-        THREADS.newThread(this).start();
+        try {
+            THREADS.newThread(this).start();
+        } catch (OutOfMemoryError e) {
+            ErrorGuard.untilMemory(() -> THREADS.newThread(this).start()); // it has a slot, and is in no queue
+        }
     }
 
     /// Runs the call on this thread, from its start until its outcome is reported.
     @Override
     public final void run() {
         runsOn(Thread.currentThread());
-        if (begin()) {
-            if (CallRecorder.isOn()) {
-                CallRecorder.run(this);
-            } else {
-                String unusedOutcome = runFunction();
+        try {
+            if (begin()) {
+                if (CallRecorder.isOn()) {
+                    CallRecorder.run(this);
+                } else {
+                    String unusedOutcome = runFunction();
+                }
             }
+        } catch (RuntimeException | Error e) {
+            // The end may be claimed, so nothing else would answer the caller. It ignores a second outcome.
+            boolean unusedFirst = claimEnd();
+            ErrorGuard.untilMemory(() -> reportFailure(failureOf(e)));
         }
         release();
         returnResources();
@@ -158,11 +181,12 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     ///
     /// @return the name of the outcome in recordings
     private String conclude(@Nullable Object returned) {
+        // First, because a throwable's methods may block: until the end is claimed, the call can be abandoned.
+        @Nullable Failure failure = returned instanceof Thrown(Throwable thrown) ? failureOf(thrown) : null;
         if (!claimEnd()) {
             return ABANDONED;
         }
-        if (returned instanceof Thrown(Throwable thrown)) {
-            Failure failure = failureOf(thrown);
+        if (failure != null) {
             reportFailure(failure);
             return CallRecorder.outcome(failure);
         }
@@ -175,7 +199,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         @Nullable Failure failure = succeeded(value);
         if (members != null) {
             members.evictNever();
-            KeyedOutcomes.succeeded(members, value);
+            KeyedOutcomes.succeeded(this, value, failure);
         }
         return failure;
     }
@@ -190,7 +214,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         if (members != null) {
             members.evictNever();
             members.releaseLocks(); // an abandoned function still runs
-            KeyedOutcomes.failed(members, failure);
+            KeyedOutcomes.failed(this, failure);
         }
     }
 

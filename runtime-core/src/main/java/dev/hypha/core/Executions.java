@@ -6,6 +6,8 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
 import java.util.ArrayList;
@@ -19,12 +21,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// All calls that run or wait on a node, whichever node spawned them. Admits them through the [Gate], starts each on
 /// its own thread, and keeps track of them until they have ended.
 final class Executions {
-    private static final Logger LOG = LoggerFactory.getLogger(Executions.class);
+    private static final Logger LOG = NodeLog.of(Executions.class);
     /// The maximum number of callers whose tasks are remembered. A restarted caller counts again.
     private static final int ORIGINS_MAX = 1_024;
 
@@ -34,7 +35,8 @@ final class Executions {
     private final Reservations reservations;
     private final LocalExecutions local;
     private final HeldCalls held;
-    private final KeyedOutcomes keyedOutcomes = new KeyedOutcomes();
+    private final KeyedOutcomes keyedOutcomes =
+            new KeyedOutcomes(Runtime.getRuntime().maxMemory() / 4);
     private final Offers offers = new Offers(this);
     private final AtomicInteger moved = new AtomicInteger();
     private final Set<CalleeSession> sessions = ConcurrentHashMap.newKeySet();
@@ -120,6 +122,7 @@ final class Executions {
     boolean leaveQueues(Execution execution) {
         return gate.remove(execution)
                 || (execution.has(Lifecycle.RESERVING) && reservations.remove(execution))
+                || execution.take(Lifecycle.ORPHANED)
                 || (execution.has(Lifecycle.HELD) && held.remove(execution));
     }
 
@@ -155,22 +158,15 @@ final class Executions {
 
     /// Ends a call that has just entered a queue, if a request to stop, a drain or a fence has missed it while it was
     /// in none. Another thread does that, because its resources go to the next call, and so on.
-    private static void checkWaiting(Execution execution) {
+    static void checkWaiting(Execution execution) {
         if (execution.isStopping()) {
             Thread.startVirtualThread(execution::withdraw);
             return;
         }
-        @Nullable Failure refusal = refusalOfWaiting(execution);
+        @Nullable Failure refusal = execution.refusalToStart();
         if (refusal != null) {
             Thread.startVirtualThread(() -> execution.giveBack(refusal));
         }
-    }
-
-    /// Returns why a call that has waited may not start any more, or null if it may.
-    private static @Nullable Failure refusalOfWaiting(Execution execution) {
-        return execution instanceof RemoteExecution
-                ? execution.node.refusalToStart(execution.function(), false)
-                : execution.node.fencing().refusal(execution.function(), true); // a draining node still starts its own
     }
 
     void admit(LocalExecution execution, CallOptions options) {
@@ -262,7 +258,11 @@ final class Executions {
     /// Starts a call that has waited and now holds a slot.
     private void start(Execution execution) {
         if (execution instanceof RemoteExecution remote) {
-            remote.askToProceed();
+            try {
+                remote.askToProceed();
+            } catch (OutOfMemoryError e) {
+                ErrorGuard.untilMemory(remote::askToProceed); // else it would keep its slot for ever
+            }
         } else {
             startThread(execution);
         }
@@ -280,6 +280,12 @@ final class Executions {
 
     /// Adds the session of a node that may send calls from now on.
     void add(CalleeSession session) {
+        long incarnation = session.connection().peer().hello().incarnation();
+        for (CalleeSession each : sessions) {
+            if (each.isClosed() && each.connection().peer().hello().incarnation() == incarnation) {
+                each.orphans().callerBack();
+            }
+        }
         sessions.add(session);
     }
 
@@ -353,6 +359,11 @@ final class Executions {
         }
     }
 
+    /// Announces to all callers that the drain cancels their calls.
+    void cutOff() {
+        sessions.forEach(CalleeSession::cutOff);
+    }
+
     /// Reports to all callers whose calls have ended that they have. The node must be draining.
     void settled() {
         for (CalleeSession session : sessions) {
@@ -378,6 +389,15 @@ final class Executions {
         for (CalleeSession session : sessions) {
             if (dead.test(session.connection().peer().hello())) {
                 session.giveUp(reason);
+            }
+        }
+    }
+
+    /// Runs the waiting detached calls of a node that has certainly ended.
+    void callerKilled(NodeId caller) {
+        for (CalleeSession session : sessions) {
+            if (session.connection().peer().hello().node().equals(caller)) {
+                session.orphans().callerDead(true);
             }
         }
     }

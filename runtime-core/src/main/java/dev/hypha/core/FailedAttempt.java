@@ -26,6 +26,10 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             call.fail(new Failure.Cancelled(false, false));
             return;
         }
+        if (call.known().onlyNode != null && !failure.mayHaveRun()) {
+            call.failUnplaced(failure);
+            return;
+        }
         call.known().leaveDomain();
         keepArguments();
         if (isTakenBack()) {
@@ -36,14 +40,19 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             call.extras().lostWith(lost);
         }
         blameNode();
-        switch (RetryDecision.of(failure, RetryDecision.Attempt.of(call))) {
+        call.extras().leftDrainingNode = source instanceof CallerLink link
+                && link.isDraining()
+                && (isCutOff() || failure instanceof Failure.NotStarted)
+                && call.call().placement().rules().node().isEmpty();
+        RetryDecision.Attempt attempt = RetryDecision.Attempt.of(call);
+        switch (isCutOff() ? RetryDecision.ofCutOff(failure, where(), attempt) : RetryDecision.of(failure, attempt)) {
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
                     more.tried.add(where());
                 }
-                more.lastRefusal = failure;
-                goElsewhere(failure);
+                more.lastRefusal = isCutOff() ? new Failure.NotStarted("node " + where() + " is draining") : failure;
+                goElsewhere(more.lastRefusal);
             }
             case NODE_THAT_HAS_IT -> {
                 if (source instanceof CallerLink link
@@ -84,6 +93,14 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                         && call.call().options().idempotencyKey().isEmpty())) {
             call.extras().failedAt(where());
         }
+    }
+
+    /// Whether a draining node has cancelled the attempt because its time was over.
+    private boolean isCutOff() {
+        return failure instanceof Failure.Cancelled
+                && !call.isCancelRequested()
+                && source instanceof CallerLink link
+                && link.hasCutOff();
     }
 
     private NodeId where() {

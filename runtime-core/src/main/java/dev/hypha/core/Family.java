@@ -70,6 +70,10 @@ final class Family {
         return log;
     }
 
+    synchronized boolean hasChildren() {
+        return first != null;
+    }
+
     /// Adds a child.
     ///
     /// @return false if the parent has ended: the child must not start
@@ -103,7 +107,7 @@ final class Family {
     }
 
     /// The calls that wait for the outcome of this one, if it has an idempotency key.
-    KeyedOutcomes.@Nullable Keyed keyed() {
+    synchronized KeyedOutcomes.@Nullable Keyed keyed() {
         return keyed;
     }
 
@@ -178,8 +182,9 @@ final class Family {
         }
     }
 
-    void keyed(KeyedOutcomes.Keyed first) {
+    synchronized void keyed(KeyedOutcomes.Keyed first) {
         keyed = first;
+        followed = null;
     }
 
     /// Adds an end of a channel, to be closed with the parent.
@@ -223,12 +228,12 @@ final class Family {
     }
 
     void cancelChildren() {
-        for (SpawnedCall<?> child : snapshot()) {
+        for (SpawnedCall<?> child : children()) {
             child.cancel();
         }
     }
 
-    private synchronized List<SpawnedCall<?>> snapshot() {
+    synchronized List<SpawnedCall<?>> children() {
         List<SpawnedCall<?>> children = new ArrayList<>();
         for (SpawnedCall<?> child = first; child != null; child = child.nextSibling) {
             children.add(child);
@@ -252,7 +257,7 @@ final class Family {
 
     /// The children, as operators see them.
     TaskDetails.Kin kin() {
-        List<SpawnedCall<?>> children = snapshot();
+        List<SpawnedCall<?>> children = children();
         List<TaskDetails.Child> some = children.stream()
                 .skip(Math.max(0, children.size() - CHILDREN_LISTED_MAX)) // the oldest are last, and may be stuck
                 .map(each ->
@@ -274,15 +279,11 @@ final class Family {
         action.run();
     }
 
-    void runListeners() {
-        List<Runnable> actions;
-        synchronized (this) {
-            requested = true;
-            actions = listeners == null ? List.of() : listeners;
-            listeners = null;
-        }
-        for (Runnable each : actions) {
-            each.run();
-        }
+    /// Returns the actions to run because the call is asked to stop. Later ones run at once.
+    synchronized List<Runnable> takeListeners() {
+        requested = true;
+        List<Runnable> actions = listeners == null ? List.of() : listeners;
+        listeners = null;
+        return actions;
     }
 }

@@ -4,13 +4,13 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.RuntimeEvent;
+import dev.hypha.spi.internal.NodeLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Raises and lowers the fence of a node, and checks calls against it.
 final class Fencing {
-    private static final Logger LOG = LoggerFactory.getLogger(Fencing.class);
+    private static final Logger LOG = NodeLog.of(Fencing.class);
 
     private final NodeId node;
     private final Executions executions;

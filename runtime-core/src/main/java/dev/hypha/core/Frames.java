@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.ThrowableData;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,10 +13,14 @@ final class Frames {
     /// Removes the frames of the runtime from a throwable and its causes: the call of the function, and all
     /// frames outside it. Returns the throwable.
     static Throwable trimmed(Throwable thrown) {
-        Throwable each = thrown;
-        for (int depth = 0; each != null && depth < 16; depth++) {
-            trim(each);
-            each = each.getCause();
+        try {
+            Throwable each = thrown;
+            for (int depth = 0; each != null && depth < ThrowableData.CAUSE_DEPTH_MAX; depth++) {
+                trim(each);
+                each = each.getCause();
+            }
+        } catch (Throwable e) {
+            return thrown; // these methods can be overridden; the frames then stay
         }
         return thrown;
     }

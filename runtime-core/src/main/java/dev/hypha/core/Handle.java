@@ -182,6 +182,11 @@ abstract class Handle<R> implements JoinHandle<R> {
     }
 
     private void push(Thread thread) {
+        // A thread that asks again and again with a timeout is added once.
+        @Nullable Object top = state;
+        if (top == thread || (top instanceof ParkedThread parked && parked.thread == thread)) {
+            return;
+        }
         if (!STATE.compareAndSet(this, null, thread)) {
             whenEnded(new ParkedThread(thread));
         }
@@ -214,6 +219,10 @@ abstract class Handle<R> implements JoinHandle<R> {
 
     @Override
     public final CompletionStage<R> asStage() {
+        @Nullable Execution running = Execution.currentOrNull();
+        if (running != null) {
+            running.node.futureWaits().watch(running);
+        }
         HandleStage<R> stage = new HandleStage<>();
         whenEnded(stage);
         return stage;

@@ -1,7 +1,11 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.NodeThread;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// The asynchronous view of a call. Its `Async` methods run on virtual threads.
@@ -24,7 +28,48 @@ final class HandleStage<R> extends CompletableFuture<R> implements Handle.Waiter
     public void ended(Handle<?> handle) {
         @SuppressWarnings("unchecked") // it was registered with a handle of R
         Handle<R> typed = (Handle<R>) handle;
-        typed.complete(this);
+        if (handle.failureNow() != null && NodeThread.isCurrent()) {
+            // The exception asks the program's retry conditions, and a deadline must not wait for dependents.
+            Thread.startVirtualThread(() -> typed.complete(this));
+        } else {
+            typed.complete(this);
+        }
+    }
+
+    @Override
+    public R get() throws InterruptedException, ExecutionException {
+        try (Lent _ = lend()) {
+            return super.get();
+        }
+    }
+
+    @Override
+    public R get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+        try (Lent _ = lend()) {
+            return super.get(timeout, unit);
+        }
+    }
+
+    @Override
+    public R join() {
+        try (Lent _ = lend()) {
+            return super.join();
+        }
+    }
+
+    private interface Lent extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /// Lends out the slot of the call that is about to wait, as `JoinHandle.join` does.
+    private Lent lend() {
+        @Nullable Execution running = isDone() ? null : Execution.currentOrNull();
+        if (running == null || running.has(Lifecycle.INLINE)) {
+            return () -> {};
+        }
+        running.blocked();
+        return running::unblocked;
     }
 
     @Override

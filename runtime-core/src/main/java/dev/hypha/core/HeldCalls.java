@@ -38,6 +38,8 @@ final class HeldCalls {
         return Gate.Entry.WAIT;
     }
 
+    /// Removes a call.
+    ///
     /// @return true if the call was still held; the caller of this method must then end it
     synchronized boolean remove(Execution execution) {
         execution.clearBits(Lifecycle.HELD);

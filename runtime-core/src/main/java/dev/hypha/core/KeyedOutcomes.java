@@ -2,63 +2,51 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs only the first of several calls with the same idempotency key. Calls that arrive while it runs, or soon
-/// after, receive its outcome.
+/// Runs only the first of several calls with the same idempotency key. Calls that arrive while it runs, or later,
+/// receive its outcome from the [KeyMemory]. The [Family] of an execution refers to its key.
 ///
-/// The last 10,000 keys are remembered, with their results. The [Family] of an execution refers to its key.
+/// An idempotent function runs again for a retry, and when its run has ended only because of its own caller.
 final class KeyedOutcomes {
-    private static final int REMEMBERED_MAX = 10_000;
+    private final Map<KeyMemory.Key, Keyed> running = new HashMap<>();
+    private final KeyMemory ended;
 
-    private final Map<Key, Keyed> byKey = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Keyed> eldest) {
-            return size() > REMEMBERED_MAX && eldest.getValue().outcome != null;
-        }
-    };
-
-    private record Key(long functionId, String key) {}
-
-    /// Reports the outcome of one execution as that of another one with the same key.
-    private interface Outcome {
-        /// @return null, or a failure if there is no result
-        @Nullable
-        Failure report(Execution follower);
+    /// @param bytesMax the limit for the remembered outcomes
+    KeyedOutcomes(long bytesMax) {
+        this.ended = new KeyMemory(bytesMax);
     }
 
     /// The first call with a key, and the calls that wait for its outcome.
     static final class Keyed {
         private final KeyedOutcomes owner;
-        private final Key key;
-        private @Nullable Outcome outcome;
-        private final List<Execution> followers = new ArrayList<>();
+        private final KeyMemory.Key key;
+        private final Set<Execution> followers = new LinkedHashSet<>();
 
-        private Keyed(KeyedOutcomes owner, Key key) {
+        private Keyed(KeyedOutcomes owner, KeyMemory.Key key) {
             this.owner = owner;
             this.key = key;
         }
 
-        /// Ends the waiting calls, because the first call has ended.
+        /// Ends the run.
         ///
-        /// @param remembered false if the first call certainly did not run; the next call with the key
-        ///     then runs
-        private void ended(Outcome what, boolean remembered) {
-            List<Execution> waited;
+        /// @param outcome what later calls receive; null if the next one runs
+        /// @return the calls that waited
+        private List<Execution> ended(KeyMemory.@Nullable Remembered outcome) {
             synchronized (owner) {
-                outcome = what;
-                waited = List.copyOf(followers);
-                followers.clear();
-                if (!remembered) {
-                    owner.byKey.remove(key, this);
+                if (owner.running.remove(key, this) && outcome != null) {
+                    owner.ended.put(key, outcome);
                 }
+                List<Execution> waited = List.copyOf(followers);
+                followers.clear();
+                return waited;
             }
-            waited.forEach(follower -> end(follower, what));
         }
 
         /// Removes a call that waits for this one.
@@ -71,35 +59,97 @@ final class KeyedOutcomes {
         }
     }
 
+    /// Registers a call with a key.
+    ///
+    /// @return true if it must run; otherwise it receives the outcome of the first one
+    boolean isFirst(Execution execution, String text) {
+        KeyMemory.Key key = new KeyMemory.Key(execution.function().id(), text);
+        KeyMemory.@Nullable Remembered known;
+        synchronized (this) {
+            @Nullable Keyed first = running.get(key);
+            if (first != null) {
+                first.followers.add(execution);
+                execution.family().follows(first);
+                return false;
+            }
+            known = ended.get(key);
+            if (known == null || isRetryAfter(known, execution)) {
+                Keyed keyed = new Keyed(this, key);
+                running.put(key, keyed);
+                execution.family().keyed(keyed);
+                return true;
+            }
+        }
+        KeyMemory.Remembered outcome = known;
+        Thread.startVirtualThread(() -> end(execution, () -> outcome.report(execution))); // it may have to decode
+        return false;
+    }
+
+    /// Whether a call is a later attempt than the one that has failed. Callers that retry side by side so share each
+    /// attempt.
+    private static boolean isRetryAfter(KeyMemory.Remembered outcome, Execution call) {
+        return outcome.failedAttempt() > 0
+                && call.attempt() > outcome.failedAttempt()
+                && call.function().traits().idempotent();
+    }
+
     /// Reports the result of an execution to the calls that wait for it.
     ///
-    /// @param first the family of the execution
-    static void succeeded(Family first, @Nullable Object value) {
-        @Nullable Keyed keyed = first.keyed();
+    /// @param unsent the failure if the result cannot be encoded
+    static void succeeded(Execution first, @Nullable Object value, @Nullable Failure unsent) {
+        @Nullable Keyed keyed = first.family().keyed();
         if (keyed != null) {
-            keyed.ended(follower -> follower.succeeded(value), true);
+            KeyMemory.Remembered outcome = unsent == null
+                    ? keyed.owner.ended.result(first, value)
+                    : KeyMemory.failure(unsent, first.attempt());
+            keyed.ended(outcome).forEach(follower -> end(follower, () -> follower.succeeded(value)));
         }
     }
 
-    /// Reports the failure of an execution to the calls that wait for it.
-    ///
-    /// @param first the family of the execution
-    static void failed(Family first, Failure failure) {
-        @Nullable Keyed keyed = first.keyed();
-        if (keyed != null) {
-            keyed.ended(
-                    follower -> {
-                        follower.failed(failure);
-                        return failure;
-                    },
-                    failure.mayHaveRun());
+    /// Reports the failure of an execution to the calls that wait for it, or lets the next of them run.
+    static void failed(Execution first, Failure failure) {
+        @Nullable Keyed keyed = first.family().keyed();
+        if (keyed == null) {
+            return;
+        }
+        boolean isRepeatable =
+                !failure.mayHaveRun() || first.function().traits().idempotent();
+        boolean isOfCaller = failure instanceof Failure.Cancelled
+                || failure instanceof Failure.TimedOut
+                || (failure instanceof Failure.NotStarted
+                        && first instanceof RemoteExecution remote
+                        && remote.hasLostCaller());
+        boolean settles = !isRepeatable
+                || failure instanceof Failure.Threw
+                || (failure instanceof Failure.Incompatible && failure.mayHaveRun());
+        KeyMemory.Remembered outcome = KeyMemory.failure(failure, first.attempt());
+        List<Execution> again = new ArrayList<>();
+        for (Execution follower : keyed.ended(settles ? outcome : null)) {
+            if (settles ? isRetryAfter(outcome, follower) : isOfCaller) {
+                again.add(follower);
+            } else {
+                end(follower, () -> outcome.report(follower));
+            }
+        }
+        if (!again.isEmpty()) {
+            Thread.startVirtualThread(() -> again.forEach(each -> keyed.owner.admitAgain(each, keyed.key)));
+        }
+    }
+
+    private void admitAgain(Execution follower, KeyMemory.Key key) {
+        if (isFirst(follower, key.text())) {
+            follower.node.executions().admitAfterWaiting(follower);
+        } else {
+            Executions.checkWaiting(follower);
         }
     }
 
     /// Ends an execution with the outcome of another one, without running it.
-    private static void end(Execution follower, Outcome outcome) {
+    ///
+    /// @param reporting returns null, or a failure if there is no result
+    private static void end(Execution follower, Supplier<@Nullable Failure> reporting) {
         if (follower.claimEnd()) {
-            @Nullable Failure failure = outcome.report(follower);
+            @Nullable Failure failure = reporting.get();
             if (CallRecorder.isOn()) {
                 CallRecorder.neverRan(follower, failure);
             }
@@ -112,30 +162,5 @@ final class KeyedOutcomes {
     static boolean isFollowing(Execution execution) {
         @Nullable Family members = execution.familyOrNull();
         return members != null && members.isFollowing() && !execution.isStarted();
-    }
-
-    /// Registers a call with a key.
-    ///
-    /// @return true if it is the first one and must run; otherwise it receives the outcome of the first one
-    boolean isFirst(Execution execution, String key) {
-        @Nullable Outcome known;
-        synchronized (this) {
-            Key entry = new Key(execution.function().id(), key);
-            @Nullable Keyed first = byKey.get(entry);
-            if (first == null) {
-                Keyed keyed = new Keyed(this, entry);
-                byKey.put(entry, keyed);
-                execution.family().keyed(keyed);
-                return true;
-            }
-            known = first.outcome;
-            if (known == null) {
-                first.followers.add(execution);
-                execution.family().follows(first);
-                return false;
-            }
-        }
-        end(execution, known);
-        return false;
     }
 }

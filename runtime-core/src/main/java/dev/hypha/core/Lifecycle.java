@@ -1,9 +1,11 @@
 package dev.hypha.core;
 
 import dev.hypha.Cancellation;
+import dev.hypha.spi.internal.NodeThread;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /// The state of a call, as bits that threads set and clear without locks.
 ///
@@ -75,11 +77,23 @@ abstract class Lifecycle implements Cancellation {
     static final int UNGATED = 1 << 21;
     /// The call is one of the [HeldCalls].
     static final int HELD = 1 << 22;
+    /// The call is one of the [OrphanedCalls]. The thread that clears this bit may end or admit the call.
+    static final int ORPHANED = 1 << 23;
+    /// The call has lost its caller, and starts without PROCEED.
+    static final int ADOPTED = 1 << 24;
+    /// The call is in the [CallNews].
+    static final int HAS_NEWS = 1 << 25;
+    /// The call must stop, and its listeners run before the second bit of the reason is set.
+    static final int NOTIFYING = 1 << 26;
+    /// The failure of this detached call is logged.
+    static final int WARNED = 1 << 27;
 
     /// The children are being cancelled, for any reason.
     private static final int ANY_STOPPING = CANCELLING | EXPIRING | MOVING;
     /// The call must stop, for any reason.
     static final int ANY_STOPPED = CANCELLED | EXPIRED | MOVED;
+
+    private static final long LISTENERS_LOOK_NANOS = 200_000;
 
     private static final VarHandle STATE;
 
@@ -172,20 +186,28 @@ abstract class Lifecycle implements Cancellation {
 
     @Override
     public final boolean isRequested() {
-        return has(ANY_STOPPED);
+        return has(ANY_STOPPED | NOTIFYING) && awaitListeners();
+    }
+
+    /// Waits for the listeners of the call, because code that sees the request may rely on them. This takes at most
+    /// their time limit.
+    ///
+    /// @return true
+    private boolean awaitListeners() {
+        while (has(NOTIFYING) && !CancelListeners.isCurrent() && !NodeThread.isCurrent()) {
+            LockSupport.parkNanos(LISTENERS_LOOK_NANOS);
+        }
+        return true;
     }
 
     @Override
     public final Optional<Reason> reason() {
-        int bits = state;
-        if ((bits & ANY_STOPPED) == 0) {
+        if (!isRequested()) {
             return Optional.empty();
         }
         return Optional.of(
-                (bits & EXPIRED) != 0
+                has(EXPIRED | EXPIRING)
                         ? Reason.DEADLINE
-                        : (bits & MOVED) != 0
-                                ? Reason.MOVED
-                                : (bits & EVICTING) != 0 ? Reason.EVICTED : Reason.CANCELLED);
+                        : has(MOVING) ? Reason.MOVED : has(EVICTING) ? Reason.EVICTED : Reason.CANCELLED);
     }
 }

@@ -9,6 +9,7 @@ import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The listeners of a node. A node without listeners has no such object, so that its calls only compare a reference
 /// with null.
 ///
 /// An exception of a listener is logged, at most once a second. The other listeners are still called.
 final class Listeners {
-    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+    private static final Logger LOG = NodeLog.of(Listeners.class);
     private static final long LOG_PAUSE_NANOS = 1_000_000_000;
     private static final AtomicLong LAST_LOGGED = new AtomicLong(System.nanoTime() - LOG_PAUSE_NANOS);
 

@@ -7,6 +7,7 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class LocalExecution extends Execution {
         Object isolated;
         try {
             isolated = node.isolation().result(function(), value);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             Failure failure = OutcomeFrame.unencodable(function(), e);
             failed(failure);
             return failure;
@@ -150,6 +151,11 @@ final class LocalExecution extends Execution {
     @Nullable
     Execution parentHere() {
         return spawned.parentExecution();
+    }
+
+    @Override
+    LogEntries logEntries() {
+        return spawned.known().logEntries;
     }
 
     SpawnedCall<?> spawned() {

@@ -1,7 +1,12 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.frames.LogEntries;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.slf4j.helpers.NOPMDCAdapter;
@@ -17,6 +22,8 @@ final class LogContext {
     static final String NODE = "node";
     static final String CALL = "call";
     static final String TRACE = "trace_id";
+    /// All entries from the caller in one text, for patterns that do not know their keys.
+    static final String CALLER_CONTEXT = "caller_context";
 
     /// Whether the logging library supports the MDC. If it does not, calls have no additional cost, because the
     /// JIT compiler removes the check.
@@ -28,9 +35,30 @@ final class LogContext {
         return adapter != null && !(adapter instanceof NOPMDCAdapter);
     }
 
+    /// The entries that go with a call: those of its parent, and those of this thread that have one of the keys.
+    static LogEntries capture(List<String> keys, LogEntries inherited) {
+        SortedMap<String, String> entries = new TreeMap<>(inherited.entries());
+        for (String key : keys) {
+            @Nullable String value = MDC.get(key);
+            if (value != null) {
+                entries.put(key, value);
+            }
+        }
+        return new LogEntries(entries);
+    }
+
     /// Runs an action of an execution with the execution's data in the MDC.
     static @Nullable Object call(Execution execution, Supplier<@Nullable Object> action) {
         @Nullable Map<String, String> before = MDC.getCopyOfContextMap();
+        LogEntries inherited = execution.logEntries();
+        if (!inherited.isEmpty()) { // first, so that a caller cannot replace the entries below
+            inherited.entries().forEach(MDC::put);
+            MDC.put(
+                    CALLER_CONTEXT,
+                    inherited.entries().entrySet().stream()
+                            .map(each -> each.getKey() + "=" + each.getValue())
+                            .collect(Collectors.joining(" ")));
+        }
         MDC.put(TASK, execution.id().toString());
         MDC.put(FUNCTION, execution.function().name());
         MDC.put(NODE, execution.node().name());

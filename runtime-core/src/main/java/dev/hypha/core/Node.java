@@ -12,6 +12,7 @@ import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.FactsFrame;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeEvent;
@@ -76,6 +77,14 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         gauges.starting(false);
     }
 
+    /// Chooses the entries of the spawning thread's MDC that go with each call, into the log of its function.
+    ///
+    /// @param keys their keys
+    /// @throws IllegalArgumentException if there are too many, or one is blank or too long
+    public void logContextKeys(List<String> keys) {
+        parts.logContextKeys(LogEntries.checked(keys));
+    }
+
     /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
     public void holdCalls() {
         parts.executions().held().begin();
@@ -106,6 +115,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.history().tick();
         parts.executions().tellNews();
         parts.peers().moves().turn();
+        parts.peers().undecided().look();
+        parts.futureWaits().look();
     }
 
     /// Accepts calls of other nodes at an endpoint.
@@ -383,6 +394,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.services().stop();
         parts.timers().close();
         parts.dispatcher().nodeClosed();
+        parts.peers().undecided().look();
         whenFreed.run();
         @Nullable Listeners known = parts.events().listeners();
         if (known != null) {

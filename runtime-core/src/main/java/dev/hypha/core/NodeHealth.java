@@ -6,6 +6,7 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Features;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,12 +19,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// What this node has seen of failing calls on other nodes, by function: [FunctionHealth] decides, and this class feeds
 /// it and reports avoided nodes. Thread-safe. While nothing fails, a call only finds an empty table.
 final class NodeHealth {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeHealth.class);
+    private static final Logger LOG = NodeLog.of(NodeHealth.class);
     static final String METRIC = "hypha.placement.avoided";
     static final long PERIOD_MILLIS = 1_000;
     private static final int FAILURE_CHARS_MAX = 300;

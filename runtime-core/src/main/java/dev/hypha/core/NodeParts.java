@@ -10,6 +10,7 @@ import dev.hypha.transport.Hello;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ final class NodeParts {
     private final NodeServices services = new NodeServices(this);
     private final TaskHistory history = new TaskHistory();
     private final NodeHealth health = new NodeHealth(this);
+    private final FutureWaits futureWaits = new FutureWaits(this);
     private final Dispatcher dispatcher;
     private final Peers peers;
     private final Channels channels;
@@ -44,6 +46,7 @@ final class NodeParts {
     private final ClassLoader classes = Catalogues.context();
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile boolean keepsHistory;
+    private volatile List<String> logContextKeys = List.of();
 
     /// @param runtime the node as tasks see it
     /// @param freeing frees everything that the node holds, and ends its transport with the given action
@@ -194,6 +197,18 @@ final class NodeParts {
 
     NodeHealth health() {
         return health;
+    }
+
+    FutureWaits futureWaits() {
+        return futureWaits;
+    }
+
+    List<String> logContextKeys() {
+        return logContextKeys;
+    }
+
+    void logContextKeys(List<String> keys) {
+        logContextKeys = keys;
     }
 
     Peers peers() {

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.Services;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The listeners of a node, and data for them that only the node's assembly knows.
 ///
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// @param certificateExpiry when the first of the node's certificates expires; called periodically, so it must
 ///     not block
 public record Observation(List<RuntimeListener> listeners, Supplier<Optional<Instant>> certificateExpiry) {
-    private static final Logger LOG = LoggerFactory.getLogger(Observation.class);
+    private static final Logger LOG = NodeLog.of(Observation.class);
 
     /// No listeners.
     public static final Observation NONE = new Observation(List.of(), Optional::empty);

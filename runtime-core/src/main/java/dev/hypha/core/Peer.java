@@ -4,6 +4,8 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.spi.RuntimeEvent;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Backoff;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
@@ -21,14 +23,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /// Keeps a connection to one other node: connects, waits until the connection is lost, and connects again with
 /// increasing pauses. When a connection is renewed, the old one stays open until its calls have ended, and new calls
 /// use the new one.
 final class Peer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
+    private static final Logger LOG = NodeLog.of(Peer.class);
     private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
     /// How long a replaced connection can still be used: a thread that has just chosen it can then send its call
@@ -61,7 +62,9 @@ final class Peer implements AutoCloseable {
     }
 
     synchronized void start() {
-        thread = Thread.ofVirtual().name("hypha-peer-" + endpoint).start(this::keepConnected);
+        thread = Thread.ofVirtual()
+                .name("hypha-peer-" + endpoint)
+                .start(ErrorGuard.restarting("the connection to " + endpoint, this::keepConnected));
     }
 
     private void keepConnected() {

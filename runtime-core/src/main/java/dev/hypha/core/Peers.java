@@ -25,11 +25,15 @@ public final class Peers {
     private final Map<NodeId, Verdict> verdicts = new ConcurrentHashMap<>();
     private final Destinations destinations;
     private final Moves moves;
+    private final Witnesses witnesses;
+    private final UndecidedCalls undecided;
 
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
         this.moves = new Moves(node.id(), node.executions(), destinations);
+        this.witnesses = new Witnesses(destinations);
+        this.undecided = new UndecidedCalls(node);
     }
 
     /// Connects to a node, and connects again whenever the connection is lost, until the node is removed.
@@ -183,6 +187,14 @@ public final class Peers {
         return moves;
     }
 
+    Witnesses witnesses() {
+        return witnesses;
+    }
+
+    UndecidedCalls undecided() {
+        return undecided;
+    }
+
     /// The nodes that can receive calls at present.
     Destinations destinations() {
         return destinations;
@@ -197,7 +209,7 @@ public final class Peers {
 
     /// Whether no call is unfinished at another node.
     boolean isQuiet() {
-        return links().allMatch(link -> link.calls().isEmpty());
+        return undecided.isEmpty() && links().allMatch(link -> link.calls().isEmpty());
     }
 
     /// The unfinished calls at other nodes.
@@ -225,8 +237,17 @@ public final class Peers {
             link.giveUp(why);
         });
         node.health().forget(id);
+        undecided.declaredDead(id);
         node.executions().callersDead(hello -> hello.node().equals(id), why);
         changed();
+    }
+
+    /// Reports that a logical node of this JVM has ended for good, so that no detached call has to wait for proof.
+    ///
+    /// @param id the node
+    public void killed(NodeId id) {
+        undecided.killed(id);
+        node.executions().callerKilled(id);
     }
 
     /// Reports that a node was restarted. Its former process may hang with open connections; these are closed,

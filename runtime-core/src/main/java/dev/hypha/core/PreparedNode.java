@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,11 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The objects, labels and listeners that a node has from its program and from [NodeSetup]s. Closed with the node.
 public final class PreparedNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeSetup.class);
+    private static final Logger LOG = NodeLog.of(NodeSetup.class);
 
     final String name;
     final Map<Class<?>, Object> objects = new LinkedHashMap<>();

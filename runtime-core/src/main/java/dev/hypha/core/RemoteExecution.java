@@ -10,6 +10,7 @@ import dev.hypha.core.internal.frames.CheckpointFrame;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
@@ -17,6 +18,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
@@ -112,7 +114,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (taken instanceof RetainedBody retained) {
             try (retained) {
                 return function.readArguments(retained.reader());
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 throw new CallRefusedException(OutcomeFrame.unreadable(function, e));
             }
         }
@@ -146,12 +148,12 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             try {
                 OutcomeFrame.writeResult(function, value, encoded);
                 result = encoded;
-            } catch (RuntimeException e) {
+            } catch (OutOfMemoryError e) {
+                encoded.close();
+                failure = failureOf(e); // another node may have the memory
+            } catch (RuntimeException | Error e) {
                 encoded.close();
                 failure = OutcomeFrame.unencodable(function, e);
-            } catch (OutOfMemoryError e) { // the end is claimed, so nothing else would answer the caller
-                encoded.close();
-                failure = failureOf(e);
             }
         }
         recordEnd(failure);
@@ -191,6 +193,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
         failure = why;
         recordEnd(why);
+        if (session.isClosed() || (why.mayHaveRun() && !session.knows(Features.ORPHANS))) {
+            warnIfDetached(why); // its caller is gone, or is older and does not
+        }
         session.connection().send(this);
     }
 
@@ -201,7 +206,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
         @Nullable Failure why = failure;
         if (why != null) {
-            OutcomeFrame.writeFailure(callId, why, session.takesKinds(), out);
+            OutcomeFrame.writeFailure(callId, why, session.knows(Features.KINDS), out);
             return;
         }
         out.begin(FrameType.OUTCOME, OutcomeFrame.SUCCESS, callId);
@@ -228,9 +233,18 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             result = null;
             encoded.close();
         }
-        if (reason.kind() == CloseReason.Kind.UNENCODABLE && !(failure instanceof Failure.Incompatible)) {
+        @Nullable Failure unsent = failure;
+        if (reason.kind() == CloseReason.Kind.UNENCODABLE && !(unsent instanceof Failure.Incompatible)) {
             failure = OutcomeFrame.unencodable(function, new WireException(reason.message()));
             session.connection().send(this);
+        } else if (unsent != null) {
+            warnIfDetached(unsent);
+        }
+    }
+
+    private void warnIfDetached(Failure why) {
+        if (detached() && (why.mayHaveRun() || !session.orphans().isCallerBack()) && (setBits(WARNED) & WARNED) == 0) {
+            DetachedFailures.warn(node.id(), function, id(), name(), why);
         }
     }
 
@@ -263,16 +277,32 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     /// too, and this thread would nest once for each call of the queue.
     void askToProceed() {
         setBits(AWAITING_PROCEED);
-        if (isStopping() || session.isClosed()) {
+        if (session.isClosed() && detached() && !has(ADOPTED) && !isStopping()) {
+            Thread.startVirtualThread(() -> session.orphans().add(this));
+            return;
+        }
+        if (isStopping() || (session.isClosed() && !has(ADOPTED))) {
             Thread.startVirtualThread(this::withdraw); // it may have been asked to stop before it waited for anything
             return;
         }
-        @Nullable Failure refusal = node.refusalToStart(function, false);
+        @Nullable Failure refusal = refusalToStart();
         if (refusal != null) { // it left the queue just before the waiting calls were given back
             Thread.startVirtualThread(() -> giveBack(refusal));
             return;
         }
-        session.connection().send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId));
+        if (has(ADOPTED)) {
+            proceed();
+        } else {
+            session.connection()
+                    .send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId));
+        }
+    }
+
+    @Override
+    @Nullable
+    Failure refusalToStart() {
+        // Nobody could take an adopted call back from a draining node.
+        return has(ADOPTED) ? node.fencing().refusal(function, false) : node.refusalToStart(function, false);
     }
 
     /// Starts the call, because the caller has recorded the start.
@@ -283,22 +313,24 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
     }
 
-    /// Reports the start and the progress of the call to its caller, unless the call ends very soon.
-    /// Called periodically.
-    void tellNews() {
-        if (isStarted() && !has(ENDED | START_TOLD)) {
-            if ((setBits(SEEN_RUNNING) & SEEN_RUNNING) != 0) {
-                setBits(START_TOLD);
-                session.connection().send(new ControlFrame(FrameType.STARTED, 0, callId));
-            }
+    /// Reports the start of the call to its caller, unless the call ends very soon. Called periodically.
+    void tellRunning() {
+        if (isStarted() && !has(ENDED | START_TOLD) && (setBits(SEEN_RUNNING) & SEEN_RUNNING) != 0) {
+            setBits(START_TOLD);
+            session.connection().send(new ControlFrame(FrameType.STARTED, 0, callId));
         }
-        if (progressUnsent) {
+    }
+
+    /// Sends the progress and the checkpoint that the caller lacks.
+    void tellNews() {
+        if (progressUnsent && !hasEnded()) {
             progressUnsent = false; // before it is read, so that later progress is sent the next time
             session.connection().send(new ProgressFrame(callId, progress));
         }
         @Nullable CheckpointFrame made = checkpoints;
         if (made != null && !hasEnded() && made.hasUnsent()) {
             Thread.startVirtualThread(made::flush); // it may wait for room in the connection
+            session.news().add(this); // until it is sent
         }
     }
 
@@ -308,6 +340,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     public void report(Progress reported) {
         progress = reported;
         progressUnsent = true;
+        session.news().add(this);
     }
 
     @Override
@@ -322,6 +355,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             frame = firstCheckpoint();
         }
         frame.offer(checkpoint);
+        session.news().add(this);
         if (node.departure().isDraining()) {
             boolean unusedMoved = moveIfPossible();
         }
@@ -398,6 +432,15 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     String idempotencyKey() {
         return options.idempotencyKey();
+    }
+
+    @Override
+    LogEntries logEntries() {
+        return options.logEntries();
+    }
+
+    boolean hasLostCaller() {
+        return session.isClosed();
     }
 
     boolean detached() {

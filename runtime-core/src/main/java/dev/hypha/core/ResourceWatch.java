@@ -1,16 +1,16 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.NodeLog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Warns when calls that hold a resource wait for calls that need it. Neither can go on, and nothing else would show
 /// it. Runs on the thread of the timers.
 final class ResourceWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(ResourceWatch.class);
+    private static final Logger LOG = NodeLog.of(ResourceWatch.class);
     static final long PERIOD_MILLIS = 2_000;
 
     private final NodeParts node;

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.RetryRules;
 
 /// Decides what happens when an attempt of a call has ended without a result. These are the rules in
@@ -56,6 +57,12 @@ enum RetryDecision {
             when attempt.repeatable -> attempt.againAfter(failure);
             default -> OUTCOME;
         };
+    }
+
+    /// Decides what happens when a draining node has cancelled a call. The node has evicted it, in effect, and the call
+    /// must not fare worse than if the node had been killed.
+    static RetryDecision ofCutOff(Failure cancelled, NodeId node, Attempt attempt) {
+        return cancelled.mayHaveRun() ? of(new Failure.Evicted(node, "the node drains"), attempt) : ANOTHER_NODE;
     }
 
     /// Decides what happens when every node has refused the call. Nothing has run, so it does not matter whether

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Detects that new virtual threads cannot run, because functions that only compute occupy all processors. Nothing
 /// else would show this: the node appears to be alive, but its calls do not start.
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// It regularly starts a thread that does nothing, and checks whether that thread has run. All checks are made by
 /// one thread.
 final class SchedulerWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(SchedulerWatch.class);
+    private static final Logger LOG = NodeLog.of(SchedulerWatch.class);
     private static final long PERIOD_MILLIS = 1_000;
 
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);

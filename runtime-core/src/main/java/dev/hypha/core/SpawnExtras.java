@@ -6,6 +6,7 @@ import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.transport.OutgoingBody;
 import java.time.Duration;
@@ -42,6 +43,15 @@ final class SpawnExtras {
     /// When the wait for nodes ends, by `System.nanoTime()`; 0 if it has not begun.
     long placingUntilNanos;
 
+    /// Whether one of the nodes that have refused the attempt will take it when other large calls have ended.
+    volatile boolean waitsForMemory;
+
+    /// How often the call has waited for that.
+    int memoryWaits;
+
+    /// Whether the last node of the call was draining.
+    volatile boolean leftDrainingNode;
+
     volatile boolean pending;
     volatile int pendingSinceMillis;
     volatile SpreadCounts.@Nullable Ticket ticket;
@@ -74,6 +84,14 @@ final class SpawnExtras {
     TaskId detachedFrom;
 
     int inheritedPriority;
+
+    LogEntries logEntries = LogEntries.NONE;
+
+    /// Whether the callee of this detached call runs it without this node, and logs its failure.
+    volatile boolean handedOver;
+
+    /// The node that may have run this detached call already, and to which it was sent again.
+    volatile @Nullable NodeId onlyNode;
 
     @Nullable
     OutgoingBody body;

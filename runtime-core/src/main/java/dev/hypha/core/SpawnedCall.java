@@ -7,8 +7,10 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome.Success;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.placement.internal.SpreadCounts;
@@ -16,6 +18,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameWriter;
@@ -54,6 +57,11 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         this.detached = detached;
         if (parent != null) {
             inherit(parent);
+        }
+        if (!node.logContextKeys().isEmpty()
+                || (parent != null && !parent.logEntries().isEmpty())) {
+            extras().logEntries =
+                    LogContext.capture(node.logContextKeys(), parent == null ? LogEntries.NONE : parent.logEntries());
         }
     }
 
@@ -222,6 +230,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 callers(),
                 link.knows(Features.TRACE_CONTEXT) ? trace() : null,
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
+                link.knows(Features.LOG_CONTEXT) ? more.logEntries : LogEntries.NONE,
                 more.checkpoint);
         if (more.body != null) {
             out.append(more.body);
@@ -271,10 +280,23 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         }
         FailedAttempt failed = new FailedAttempt(node, this, failure, source);
         if (call().retries().hasConditions() && !Thread.currentThread().isVirtual()) {
-            Thread.startVirtualThread(failed::follow); // event loops do not run the program's code
+            Thread.startVirtualThread(() -> follow(failed)); // event loops do not run the program's code
         } else {
-            failed.follow();
+            follow(failed);
         }
+    }
+
+    private void follow(FailedAttempt failed) {
+        try {
+            failed.follow();
+        } catch (RuntimeException | Error e) {
+            broke(e);
+        }
+    }
+
+    /// Ends the call because this node has failed between two attempts, where nothing else would end it.
+    void broke(Throwable thrown) {
+        ErrorGuard.untilMemory(() -> fail(new Failure.Threw(ThrowableData.of(thrown), node.id())));
     }
 
     private void expire() {
@@ -290,21 +312,38 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     @Override
     public void cancel() {
+        @Nullable LocalExecution here = requestCancel();
+        if (here != null) {
+            here.cancel();
+        }
+    }
+
+    /// Cancels the call, unless it runs on this node.
+    ///
+    /// @return the execution on this node, which the caller of this method must cancel; or null
+    @Nullable
+    LocalExecution requestCancel() {
         if (isDone() || cancelRequested) {
-            return;
+            return null;
         }
         cancelRequested = true;
         @Nullable Object at = target();
         if (at == null) {
             fail(new Failure.Cancelled(false, false));
+        } else if (at instanceof LocalExecution here) {
+            return here;
         } else {
             stopAt(at);
         }
+        return null;
     }
 
     @Override
     void ended() {
         tellEnd();
+        if (detached) {
+            warnIfFailed();
+        }
         forgetTarget();
         node.dispatcher().leavePending(this);
         if (parent != null) {
@@ -318,6 +357,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 more.checkpoint = null;
                 forgetCheckpoint();
             }
+        }
+    }
+
+    private void warnIfFailed() {
+        @Nullable Failure failure = failureNow();
+        // A node that refuses the call as a repetition has it, and logs its failure itself.
+        if (failure != null
+                && !known().handedOver
+                && !(known().onlyNode != null && failure.code().equals("HYP-CALL-009"))) {
+            DetachedFailures.warn(node.id(), call().function(), id(), call().name(), failure);
         }
     }
 

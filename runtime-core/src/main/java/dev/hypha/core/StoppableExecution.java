@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// How a call that runs or waits on this node ends before its function returns: it is cancelled, expires, moves, is
@@ -86,28 +88,86 @@ abstract class StoppableExecution extends ObservedExecution {
         if (!announce(announced)) {
             return false;
         }
+        if (!notifiesFirst(why)) {
+            stopWithDescendants(why);
+        }
+        return true;
+    }
+
+    /// Lets the listeners run, if the call has any. The stop continues after them.
+    private boolean notifiesFirst(int why) {
         @Nullable Family members = familyOrNull();
-        if (members != null) {
-            members.runListeners(); // before the token is set: code that sees it may rely on them
+        List<Runnable> listeners = members == null ? List.of() : members.takeListeners();
+        if (listeners.isEmpty()) {
+            return false;
         }
-        int before = setBits(why);
-        if ((before & ENDED) != 0) {
-            return true;
+        setBits(NOTIFYING);
+        CancelListeners.run(this, listeners, () -> stopWithDescendants(why));
+        return true;
+    }
+
+    /// Sets the tokens of this call and of its descendants on this node, then interrupts them, the innermost first. It
+    /// keeps a list instead of calling itself, because calls may be nested deeper than a thread's stack.
+    private void stopWithDescendants(int why) {
+        List<StoppableExecution> stopped = new ArrayList<>(List.of(this));
+        List<StoppableExecution> running = new ArrayList<>();
+        for (int i = 0; i < stopped.size(); i++) {
+            StoppableExecution each = stopped.get(i);
+            int before = each.setBits(i == 0 ? why : CANCELLED);
+            each.clearBits(NOTIFYING);
+            if ((before & ENDED) != 0) {
+                continue;
+            }
+            each.cancelChildren(stopped);
+            if ((before & STARTED) == 0) {
+                each.withdraw();
+            } else {
+                running.add(each);
+            }
         }
-        members = familyOrNull(); // it may have been created meanwhile
-        if (members != null) {
-            members.runListeners();
-            members.cancelChildren();
+        running.reversed().forEach(StoppableExecution::interrupt);
+    }
+
+    /// Cancels the children, and adds those to a list that run here and are left to be stopped.
+    private void cancelChildren(List<StoppableExecution> stopped) {
+        @Nullable Family members = familyOrNull();
+        if (members == null) {
+            return;
         }
-        if ((before & STARTED) == 0) {
-            withdraw();
-            return true;
+        List<Runnable> late = members.takeListeners(); // the family may have been created meanwhile
+        if (!late.isEmpty()) {
+            CancelListeners.run(this, late, () -> {});
         }
+        for (SpawnedCall<?> child : members.children()) {
+            @Nullable StoppableExecution here = child.requestCancel();
+            if (here != null && here.announce(CANCELLING) && !here.notifiesFirst(CANCELLED)) {
+                stopped.add(here);
+            }
+        }
+    }
+
+    private void interrupt() {
         @Nullable Thread running = thread;
         if (running != null && !has(ENDED | INLINE)) {
             running.interrupt();
         }
         var unusedTimer = node.timers().afterMillis(node.options().cancelGraceMillis(), this::abandon);
+    }
+
+    /// Takes a waiting call out of its queue without ending it. It gives back its slot and its resources.
+    ///
+    /// @return false if the call does not wait
+    final boolean suspend() {
+        if (has(ORPHANED)) {
+            return false;
+        }
+        if (!leaveQueues()) {
+            if (!take(AWAITING_PROCEED)) {
+                return false;
+            }
+            node.executions().gate().leave();
+        }
+        returnResources();
         return true;
     }
 
@@ -167,8 +227,13 @@ abstract class StoppableExecution extends ObservedExecution {
     }
 
     private void abandon() {
+        abandon(stopped(true, true));
+    }
+
+    /// Ends a running call without waiting for its function.
+    final void abandon(Failure why) {
         if (claimEnd()) {
-            reportFailure(stopped(true, true));
+            reportFailure(why);
             release();
             @Nullable Family members = familyOrNull();
             if (members != null) {

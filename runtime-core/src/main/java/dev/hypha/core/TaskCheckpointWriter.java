@@ -6,6 +6,8 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +21,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Writes the checkpoints of tasks to a store, on a separate virtual thread.
 ///
@@ -31,7 +32,7 @@ final class TaskCheckpointWriter {
     static final long BYTES_MAX = 64L << 20;
     static final int TASKS_MAX = 100_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TaskCheckpointWriter.class);
+    private static final Logger LOG = NodeLog.of(TaskCheckpointWriter.class);
     private static final int BATCH_TASKS = 64;
     private static final long BATCH_BYTES = 8L << 20;
     private static final long NUMBER = 0;
@@ -89,7 +90,9 @@ final class TaskCheckpointWriter {
         this.store = store;
         this.scope = scope;
         this.form = form;
-        this.thread = Thread.ofVirtual().name(threadName).start(this::run);
+        this.thread = Thread.ofVirtual()
+                .name(threadName)
+                .start(ErrorGuard.restarting("the writer of checkpoints", this::run));
     }
 
     // ---- called by tasks

@@ -8,6 +8,7 @@ import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Stores the checkpoints of a node's tasks, and finds those of nodes that do not exist any more.
 ///
@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 /// All methods may be called from any thread; those that read block, and throw a [CheckpointException] if the
 /// store fails.
 public final class TaskCheckpoints implements TaskCheckpointSink, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TaskCheckpoints.class);
+    private static final Logger LOG = NodeLog.of(TaskCheckpoints.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final String ROOT = "tasks";
     private static final int HASH_CHARS = 40;

@@ -1,17 +1,28 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeThread;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /// Runs actions later, such as deadlines, grace periods and retries. There is only one thread, so actions must be
-/// short, or hand their work over to other threads.
+/// short, or hand their work over to other threads. An action for which there was no memory runs again.
 final class Timers implements AutoCloseable {
     private final ScheduledThreadPoolExecutor executor;
+    private final ErrorGuard guard = new ErrorGuard("a timer");
+
+    private static final class TimerThread extends Thread implements NodeThread {
+        TimerThread(Runnable work, String name) {
+            super(null, work, name, 0, false);
+            setDaemon(true);
+        }
+    }
 
     Timers(String nodeName) {
-        executor = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().daemon().name("hypha-timers-" + nodeName).factory());
+        executor = new ScheduledThreadPoolExecutor(1, work -> new TimerThread(work, "hypha-timers-" + nodeName));
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -19,9 +30,9 @@ final class Timers implements AutoCloseable {
     /// Runs an action later, unless the returned future is cancelled or the timers are closed first.
     Future<?> afterNanos(long nanos, Runnable action) {
         try {
-            return executor.schedule(action, nanos, TimeUnit.NANOSECONDS);
-        } catch (java.util.concurrent.RejectedExecutionException e) {
-            return java.util.concurrent.CompletableFuture.completedFuture(null); // closed: the action never runs
+            return executor.schedule(() -> run(action), nanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(null); // closed: the action never runs
         }
     }
 
@@ -29,9 +40,18 @@ final class Timers implements AutoCloseable {
         return afterNanos(TimeUnit.MILLISECONDS.toNanos(millis), action);
     }
 
-    /// Runs an action repeatedly, until the timers are closed.
+    /// Runs an action repeatedly, until the timers are closed, whatever it throws.
     void everyMillis(long millis, Runnable action) {
-        var unusedUntilClosed = executor.scheduleWithFixedDelay(action, millis, millis, TimeUnit.MILLISECONDS);
+        var unusedUntilClosed =
+                executor.scheduleWithFixedDelay(() -> run(action), millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void run(Runnable action) {
+        try {
+            ErrorGuard.untilMemory(action);
+        } catch (Throwable e) {
+            guard.failed(e);
+        }
     }
 
     @Override

@@ -15,13 +15,24 @@ class CallMemoryTest {
     @Test
     void callsFitUpToTheLimitAndGiveTheirShareBackOnce() {
         AtomicLong used = new AtomicLong();
-        CallMemory memory = new CallMemory(CallMemory.limit("10", 1000), used);
+        CallMemory memory = new CallMemory(CallMemory.limit("10", 1000), false, used);
         CallMemory.Share first = memory.reserve(60);
         assertNull(memory.reserve(41));
         assertNotNull(memory.reserve(40));
         first.release();
         first.release();
         assertEquals(40, used.get());
+    }
+
+    @Test
+    void aCallAboveTheDefaultLimitRunsAlone() {
+        CallMemory memory = new CallMemory(100, true, new AtomicLong());
+        CallMemory.Share small = memory.reserve(1);
+        assertNull(memory.reserve(150));
+        small.release();
+        assertNotNull(memory.reserve(150));
+        assertNull(memory.reserve(1));
+        assertNull(new CallMemory(100, false, new AtomicLong()).reserve(150));
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.hypha.Progress;
 import dev.hypha.Taint;
 import dev.hypha.ThrowableData;
 import dev.hypha.Toleration;
+import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.Checkpoint;
@@ -15,6 +16,7 @@ import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +75,19 @@ enum GoldenCallFrame {
                     spawned(0, 1, 0, "", false, Demands.of(demanding()), three(), checkpoint()),
                     trace(),
                     "orders-17.csv")),
+    SPAWN_WITH_LOG_CONTEXT(
+            data(out -> {
+                Call<Integer> call = TestFunctionsCalls.add(2, 3);
+                SpawnFrame.begin(out, 9, call, 26, 1, 0, false, 0, Callers.NONE, null, null, logEntries(), null);
+                writeArguments(call, out);
+            }),
+            new Spawned(
+                    idOfAdd(),
+                    26,
+                    new SpawnOptions(0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null))),
     CHECKPOINT(checkpointFrame(), checkpoint()),
+    AVOIDED(avoided(), avoided()),
+    GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, CalleeSession.GOAWAY_CUTS_OFF, 0), null),
     QUEUED(new ControlFrame(FrameType.QUEUED, 0, 9), null),
     STARTED(new ControlFrame(FrameType.STARTED, 0, 9), null),
     STARTED_AWAITING(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, 9), null),
@@ -135,6 +150,7 @@ enum GoldenCallFrame {
                     SPAWN_WITH_TRACE,
                     SPAWN_WITH_CALLERS_AND_TRACE,
                     SPAWN_WITH_NAME,
+                    SPAWN_WITH_LOG_CONTEXT,
                     SPAWN_WITH_ALL_THERE_IS,
                     SPAWN_WITH_DEMANDS_AND_CHECKPOINT -> {
                 Spawned read = new Spawned(
@@ -146,8 +162,9 @@ enum GoldenCallFrame {
             case PROGRESS -> ProgressFrame.read(in);
             case FACTS -> FactsFrame.read(in);
             case FUNCTIONS -> FunctionsFrame.read(in);
+            case AVOIDED -> AvoidedFrame.read(in);
             case ROOM -> RoomFrame.read(in);
-            case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED -> null;
+            case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;
             default ->
                 flags == OutcomeFrame.SUCCESS
                         ? TestFunctionsCalls.ADD.readResult(in)
@@ -180,6 +197,7 @@ enum GoldenCallFrame {
                         callers,
                         null,
                         null,
+                        LogEntries.NONE,
                         checkpoint));
     }
 
@@ -203,7 +221,16 @@ enum GoldenCallFrame {
                         options.callers(),
                         trace,
                         name,
+                        options.logEntries(),
                         options.checkpoint()));
+    }
+
+    private static LogEntries logEntries() {
+        return new LogEntries(new TreeMap<>(Map.of("requestId", "r-17", "user", "ann")));
+    }
+
+    private static AvoidedFrame avoided() {
+        return new AvoidedFrame(Map.of("shop.Prices.of", "its last 3 calls have failed"));
     }
 
     /// The example from the W3C Recommendation.
@@ -213,7 +240,20 @@ enum GoldenCallFrame {
 
     private static OutgoingFrame traced(Call<Integer> call, Callers callers) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, 1, call.options().priority(), false, 0, callers, trace(), null, null);
+            SpawnFrame.begin(
+                    out,
+                    9,
+                    call,
+                    26,
+                    1,
+                    call.options().priority(),
+                    false,
+                    0,
+                    callers,
+                    trace(),
+                    null,
+                    LogEntries.NONE,
+                    null);
             writeArguments(call, out);
         });
     }
@@ -233,6 +273,7 @@ enum GoldenCallFrame {
                     callers,
                     trace,
                     "orders-17.csv",
+                    LogEntries.NONE,
                     checkpoint);
             writeArguments(call, out);
         });
@@ -311,6 +352,7 @@ enum GoldenCallFrame {
                     Callers.NONE,
                     null,
                     null,
+                    LogEntries.NONE,
                     checkpoint);
             writeArguments(call, out);
         });
@@ -318,7 +360,8 @@ enum GoldenCallFrame {
 
     private static OutgoingFrame nested(Call<Integer> call) {
         return data(out -> {
-            SpawnFrame.begin(out, 9, call, 26, 1, call.options().priority(), false, 0, two(), null, null, null);
+            SpawnFrame.begin(
+                    out, 9, call, 26, 1, call.options().priority(), false, 0, two(), null, null, LogEntries.NONE, null);
             writeArguments(call, out);
         });
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.security.Identity;
@@ -29,7 +30,19 @@ class SpawnNameTest {
             @Override
             public void writeTo(FrameWriter out) {
                 SpawnFrame.begin(
-                        out, 9, TestFunctionsCalls.add(2, 3), 26, 1, 0, false, 0, Callers.NONE, null, name, null);
+                        out,
+                        9,
+                        TestFunctionsCalls.add(2, 3),
+                        26,
+                        1,
+                        0,
+                        false,
+                        0,
+                        Callers.NONE,
+                        null,
+                        name,
+                        LogEntries.NONE,
+                        null);
             }
 
             @Override

@@ -24,8 +24,17 @@ final class TestNodes {
     }
 
     static Node node(String name, Transport transport, Authorizer authorizer, NodeOptions options) {
+        return node(name, transport, authorizer, options, Map.of());
+    }
+
+    static Node node(String name, Transport transport, Map<String, Long> resources) {
+        return node(name, transport, Authorizer.ALLOW_ALL, NodeOptions.DEFAULT, resources);
+    }
+
+    private static Node node(
+            String name, Transport transport, Authorizer authorizer, NodeOptions options, Map<String, Long> resources) {
         return Node.start(new NodeSpec(
-                new NodeSpec.NodeIdentity("test", new NodeId(name), true, Map.of(), List.of()),
+                new NodeSpec.NodeIdentity("test", new NodeId(name), true, Map.of(), List.of(), resources),
                 CATALOGUES,
                 VALUES,
                 Map.of(),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.security.Identity;
 import dev.hypha.transport.CloseReason;
@@ -37,7 +38,8 @@ class WaitedForTest {
 
     private static RemoteExecution execution(CalleeSession session, long bytes) {
         Demands demands = new Demands(Map.of("memory", bytes), false, List.of());
-        SpawnOptions options = new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, null);
+        SpawnOptions options =
+                new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, LogEntries.NONE, null);
         return new RemoteExecution(session, HeldFunctionsCalls.HOLD, bytes, bytes, options, "", 0);
     }
 

@@ -40,7 +40,8 @@ record LocalCluster(
         LocalTransport transport,
         NodeOptions options,
         Authorizer authorizer,
-        List<RuntimeListener> listeners) {
+        List<RuntimeListener> listeners,
+        List<String> logContextKeys) {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
     /// Starts the nodes without connecting them. If one fails, the nodes that were started before are closed.
@@ -66,6 +67,7 @@ record LocalCluster(
                         LabelProof.ONE_PROGRAM,
                         new Observation(listeners, Optional::empty),
                         each.options(options))));
+                nodes.getLast().logContextKeys(logContextKeys);
             }
         } catch (RuntimeException e) {
             nodes.forEach(Node::kill);

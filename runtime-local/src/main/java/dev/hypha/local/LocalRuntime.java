@@ -251,6 +251,9 @@ public final class LocalRuntime implements DistributedRuntime, NodeServices.Owne
             kept.abandon();
         }
         node.kill();
+        nodes.values().stream()
+                .filter(each -> !each.equals(node))
+                .forEach(each -> each.peers().killed(id));
     }
 
     /// Lets one logical node leave normally: it refuses new calls, completes the calls that it has within the

@@ -15,9 +15,11 @@ import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class LocalRuntimeBuilder {
     private final List<RuntimeListener> listeners = new ArrayList<>();
     private Map<String, String> observation = Map.of();
     private boolean closeOnShutdown;
+    private final Set<String> logContextKeys = new LinkedHashSet<>();
 
     LocalRuntimeBuilder() {}
 
@@ -199,6 +202,16 @@ public final class LocalRuntimeBuilder {
         return this;
     }
 
+    /// Sends entries of the spawning thread's MDC with each call. The function has them in its MDC, and passes them on
+    /// to its children.
+    ///
+    /// @param keys the keys of the entries, such as `requestId`; at most 16
+    /// @return this builder
+    public LocalRuntimeBuilder logContextKeys(String... keys) {
+        logContextKeys.addAll(List.of(keys));
+        return this;
+    }
+
     /// Starts the nodes, and waits until all of them are connected to each other.
     ///
     /// @return the runtime, to be closed
@@ -214,7 +227,15 @@ public final class LocalRuntimeBuilder {
             runtime = Observation.listening(
                     prepared.listeners(listeners),
                     observation,
-                    all -> start(new LocalCluster(described, known, prepared, transport, options, authorizer, all)));
+                    all -> start(new LocalCluster(
+                            described,
+                            known,
+                            prepared,
+                            transport,
+                            options,
+                            authorizer,
+                            all,
+                            List.copyOf(logContextKeys))));
         } catch (RuntimeException e) {
             prepared.close();
             throw e;

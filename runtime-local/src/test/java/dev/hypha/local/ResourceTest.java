@@ -77,7 +77,7 @@ class ResourceTest {
             cancelled.cancel();
             assertEquals(new Failure.Cancelled(false, false), failure(cancelled));
             await(() -> runtime.tasks(A).size() == 1);
-            JoinHandle<String> handedBack = runtime.spawn(WorkCalls.where().on(GPU));
+            JoinHandle<String> handedBack = runtime.spawn(WorkCalls.where().on(GPU.pinnedTo(A)));
             await(() -> runtime.tasks(A).size() == 2);
             // A call is listed before it is queued. The node reads this one only after it has done both.
             assertEquals("a", runtime.spawn(WorkCalls.where()).join());

@@ -110,6 +110,30 @@ public abstract class RuntimeContract {
     }
 
     @Nested
+    final class BadBehaviour extends BadFunctionsSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
+
+    @Nested
+    final class Keys extends KeysSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
+
+    @Nested
+    final class BrokenNodes extends BrokenNodesSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
+
+    @Nested
     final class Load extends LoadSuite {
         @Override
         ClusterFixture start(FixtureSpec spec) {

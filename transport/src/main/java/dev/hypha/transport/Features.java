@@ -21,8 +21,18 @@ public final class Features {
     /// A caller reports to a callee that it avoids it.
     public static final long AVOIDANCE = 1 << 5;
 
+    /// A SPAWN frame may contain entries of the caller's log context.
+    public static final long LOG_CONTEXT = 1 << 6;
+
+    /// Both sides follow the rules for detached calls that wait when their connection ends.
+    public static final long ORPHANS = 1 << 7;
+
+    /// A draining callee announces that it cuts its calls off.
+    public static final long CUT_OFF = 1 << 8;
+
     /// All features that this version supports.
-    public static final long ALL = TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES | AVOIDANCE;
+    public static final long ALL =
+            TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES | AVOIDANCE | LOG_CONTEXT | ORPHANS | CUT_OFF;
 
     private Features() {}
 }

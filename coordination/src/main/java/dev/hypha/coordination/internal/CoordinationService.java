@@ -22,6 +22,8 @@ import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.List;
@@ -33,12 +35,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The coordination of one node. Its ticker is a platform thread, and messages are handled on event loops, so
 /// renewals and timeouts do not wait behind functions.
 public final class CoordinationService implements NodeService, Supplier<Coordination> {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final Duration TICK = Duration.ofMillis(50);
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -65,7 +66,10 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         @Override
         public NodeService start(NodeServices node) {
             CoordinationService service = new CoordinationService(node);
-            Thread.ofPlatform().daemon().name("hypha-coordination-ticker").start(service::keepTicking);
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("hypha-coordination-ticker")
+                    .start(ErrorGuard.restarting("a timer of coordination", service::keepTicking));
             service.server.ifPresent(own -> own.start(service.view));
             return service;
         }

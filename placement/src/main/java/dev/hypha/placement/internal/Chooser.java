@@ -6,6 +6,7 @@ import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.placement.Picker;
 import dev.hypha.spi.PlacementStrategy;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.Services;
 import java.util.Map;
 import java.util.Optional;
@@ -13,11 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Chooses one of the nodes that may run a call, by the strategy of the call's placement.
 public final class Chooser {
-    private static final Logger LOG = LoggerFactory.getLogger(Chooser.class);
+    private static final Logger LOG = NodeLog.of(Chooser.class);
 
     private final SpreadCounts spreads = new SpreadCounts();
 
@@ -120,7 +120,7 @@ public final class Chooser {
     private static int choose(PlacementStrategy custom, Eligible<?> best, String argument, long sequence) {
         try {
             return custom.choose(best, argument, sequence);
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             LOG.warn("the placement strategy '{}' has failed, so it chose no node", custom.name(), e);
             return -1;
         }

@@ -1,4 +1,4 @@
-/// Finds the implementations of services. Only Hypha's own modules use this package; it is not an API.
+/// What Hypha's own modules share, such as the search for services and the log of nodes. It is not an API.
 @NullMarked
 package dev.hypha.spi.internal;
 

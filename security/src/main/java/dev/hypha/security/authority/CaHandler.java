@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsExchange;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.pem.Pem;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -13,11 +14,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Answers requests to a [CaServer].
 final class CaHandler implements HttpHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(CaServer.class);
+    private static final Logger LOG = NodeLog.of(CaServer.class);
     private static final int BODY_BYTES_MAX = 16 * 1024;
     private static final String BEARER = "Bearer ";
     private static final int FORBIDDEN = 403;

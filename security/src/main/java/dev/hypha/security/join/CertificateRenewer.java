@@ -3,6 +3,8 @@ package dev.hypha.security.join;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.internal.Spans;
 import dev.hypha.security.pem.Passphrase;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -16,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps the credentials in a member's folder valid. It fetches a new certificate when two thirds of the lifetime are
 /// over, and the authority's revocation lists each hour, and replaces the files, from which a node that watches them
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// Members that were started together renew at different times: each waits for an additional random time of up to a
 /// tenth of its certificate's lifetime.
 public final class CertificateRenewer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
+    private static final Logger LOG = NodeLog.of(CertificateRenewer.class);
     private static final String ENDED = "HYP-SEC-036";
     private static final Duration PAUSE_MIN = Duration.ofMinutes(1);
     private static final Duration PAUSE_MAX = Duration.ofHours(1);
@@ -46,8 +47,9 @@ public final class CertificateRenewer implements AutoCloseable {
     private final SecureRandom random;
     private final JoinClient client;
     private final double jitter;
-    private final Thread thread =
-            Thread.ofVirtual().name("hypha-certificate-renewer").unstarted(this::run);
+    private final Thread thread = Thread.ofVirtual()
+            .name("hypha-certificate-renewer")
+            .unstarted(ErrorGuard.restarting("the renewal of the certificate", this::run));
     private Duration pause = PAUSE_MIN;
     private @Nullable X509Certificate lost;
 

@@ -5,13 +5,13 @@ import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.tls.CredentialFiles;
 import dev.hypha.security.tls.CredentialPaths;
 import dev.hypha.security.tls.CredentialSource;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Defines how a node gets its certificate automatically. The certificate is kept in a folder, in the form of
 /// [MemberCredentials#write]. If there is none yet, it is fetched with a token; later it is renewed by the
@@ -37,7 +37,7 @@ public record Enrolment(
     /// The file with the address of the server that last certified the member, for the next renewal.
     public static final String SERVER_FILE = "ca-server";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
+    private static final Logger LOG = NodeLog.of(Enrolment.class);
 
     /// The files that a node watches.
     ///

@@ -2,18 +2,18 @@ package dev.hypha.security.policy;
 
 import dev.hypha.security.Access;
 import dev.hypha.security.Authorizer.Decision;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Logs access that is denied, or would be denied in audit mode. It writes a limited number of lines a minute, and
 /// then the number of those that it left out.
 final class AccessLog {
     static final int LINES_MAX = 20;
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final Logger LOG = LoggerFactory.getLogger(PolicyAuthorizer.class);
+    private static final Logger LOG = NodeLog.of(PolicyAuthorizer.class);
 
     private final LongSupplier nanoTime;
     private final Consumer<String> lines;

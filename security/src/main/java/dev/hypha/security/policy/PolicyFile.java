@@ -2,6 +2,8 @@ package dev.hypha.security.policy;
 
 import dev.hypha.security.internal.PlainText;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A policy in a YAML file. The file is watched: changes take effect without a restart.
 ///
@@ -23,7 +24,7 @@ public final class PolicyFile implements AutoCloseable {
     public static final Duration DEFAULT_PERIOD = Duration.ofSeconds(2);
 
     private static final Duration SETTLING = Duration.ofMillis(100);
-    private static final Logger LOG = LoggerFactory.getLogger(PolicyFile.class);
+    private static final Logger LOG = NodeLog.of(PolicyFile.class);
 
     private final Path file;
     private final Duration period;
@@ -38,7 +39,9 @@ public final class PolicyFile implements AutoCloseable {
         this.period = period;
         this.inForce = text(file);
         this.authorizer = new PolicyAuthorizer(PolicyReader.read(name(file), inForce), mode);
-        this.thread = Thread.ofVirtual().name("hypha-policy").unstarted(this::follow);
+        this.thread = Thread.ofVirtual()
+                .name("hypha-policy")
+                .unstarted(ErrorGuard.restarting("the watch of the policy", this::follow));
     }
 
     /// Reads a policy once.

@@ -2,6 +2,8 @@ package dev.hypha.security.tls;
 
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.SpiffeId;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Credentials that are read from PEM files and updated when the files change, so that new keys, certificates,
 /// trusted authorities and revocations need no restart.
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safe.
 public final class CredentialFiles implements CredentialSource {
-    private static final Logger LOG = LoggerFactory.getLogger(CredentialFiles.class);
+    private static final Logger LOG = NodeLog.of(CredentialFiles.class);
     private static final String UNUSABLE = "HYP-SEC-015";
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration SETTLING = Duration.ofMillis(100);
@@ -103,7 +104,9 @@ public final class CredentialFiles implements CredentialSource {
     public synchronized Runnable watch(Consumer<TlsCredentials> listener) {
         listeners.add(listener);
         if (thread == null) {
-            thread = Thread.ofVirtual().name("hypha-tls-files").start(this::run);
+            thread = Thread.ofVirtual()
+                    .name("hypha-tls-files")
+                    .start(ErrorGuard.restarting("the watch of the certificates", this::run));
         }
         return () -> unwatch(listener);
     }

@@ -4,6 +4,7 @@ import dev.hypha.security.internal.Curves;
 import dev.hypha.security.internal.KeyIds;
 import dev.hypha.security.internal.RevocationLists;
 import dev.hypha.security.internal.Spans;
+import dev.hypha.spi.internal.NodeLog;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -16,12 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Logs warnings before certificates expire, when revocation lists are old or missing, and when some peers cannot
 /// verify a key. Each warning is logged once a day.
 final class CredentialWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(MutualTls.class);
+    private static final Logger LOG = NodeLog.of(MutualTls.class);
     private static final Duration PAUSE = Duration.ofDays(1);
     /// A certificate is normally renewed when a third of its lifetime is left; if only a fifth is left, something
     /// is wrong.

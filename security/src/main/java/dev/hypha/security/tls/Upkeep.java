@@ -1,6 +1,7 @@
 package dev.hypha.security.tls;
 
 import dev.hypha.security.SecurityProvider.Change;
+import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,7 +30,9 @@ final class Upkeep {
         listeners.add(listener);
         if (unwatch == null) {
             unwatch = source.watch(this::changed);
-            thread = Thread.ofVirtual().name("hypha-tls-upkeep").start(this::run);
+            thread = Thread.ofVirtual()
+                    .name("hypha-tls-upkeep")
+                    .start(ErrorGuard.restarting("the check of certificates", this::run));
         }
         return () -> remove(listener);
     }

@@ -74,7 +74,7 @@ final class BatchWriter extends FrameWriter {
         try {
             frame.writeTo(this);
             return end();
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             rollBack();
             throw e;
         } finally {

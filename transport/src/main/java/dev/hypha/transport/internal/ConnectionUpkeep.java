@@ -4,6 +4,7 @@ import dev.hypha.security.ConnectionRenewal;
 import dev.hypha.security.Identity;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,14 +12,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Applies the security settings to a connection as long as it is open: ends it when its peer may no longer be
 /// connected, and has it renewed when it is old or the keys have changed.
 ///
 /// Used only by the event loop, except [#securityChanged] and [#expelled].
 final class ConnectionUpkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionUpkeep.class);
+    private static final Logger LOG = NodeLog.of(ConnectionUpkeep.class);
 
     /// The connection.
     interface Subject {

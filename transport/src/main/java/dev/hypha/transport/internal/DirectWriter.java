@@ -1,5 +1,6 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.NodeLog;
 import io.netty.channel.unix.FileDescriptor;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
@@ -9,14 +10,13 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Writes to a connection's socket from the thread that owns the right to write, without waking the event loop.
 ///
 /// The event loop may close its file descriptor at any time, and the system may then use the same number for another
 /// file. So this class has its own descriptor for the same socket, which only the owner of the right to write closes.
 final class DirectWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectWriter.class);
+    private static final Logger LOG = NodeLog.of(DirectWriter.class);
     private static final int F_DUPFD_CLOEXEC = 1030;
     private static final @Nullable MethodHandle FCNTL = fcntl();
 

@@ -1,19 +1,19 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.TransportException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Limits the cost of peers that are not authenticated yet: how many connections of one address, and of all addresses,
 /// may be in the handshake at a time. Logs refused connections, at most one line a second.
 ///
 /// Thread safe.
 final class Doorkeeper {
-    private static final Logger LOG = LoggerFactory.getLogger(Doorkeeper.class);
+    private static final Logger LOG = NodeLog.of(Doorkeeper.class);
     /// The limit for all addresses together.
     static final int HANDSHAKES_MAX = 4096;
     /// The code if the other side refuses this node's certificate.

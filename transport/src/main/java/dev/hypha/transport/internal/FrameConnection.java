@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.FrameHandler;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One connection from beginning to end: the handshake, the exchange of frames, and the end by a farewell of one side
 /// or a broken link.
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// The link calls [#opened], then any number of times [#room], [#received] (or [#receive]) and [#readComplete],
 /// then [#closed] once, all on the event loop.
 final class FrameConnection implements Connection, FrameParser.Sink {
-    private static final Logger LOG = LoggerFactory.getLogger(FrameConnection.class);
+    private static final Logger LOG = NodeLog.of(FrameConnection.class);
 
     private enum State {
         GREETING,

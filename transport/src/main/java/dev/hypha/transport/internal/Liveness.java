@@ -1,5 +1,6 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.TransportOptions;
 
 /// Detects a peer that has disappeared without a farewell. It counts intervals without a byte, so that reading does not
@@ -42,9 +43,9 @@ final class Liveness {
             silent.run();
             return;
         }
+        ErrorGuard.untilMemory(this::start); // first, so that a ping that fails is not the last one
         if (missed > 0) {
             ping.run();
         }
-        start();
     }
 }

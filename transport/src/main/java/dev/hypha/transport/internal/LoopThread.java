@@ -1,12 +1,13 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.NodeThread;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A thread of an event loop, which must never wait.
-final class LoopThread extends FastThreadLocalThread {
+final class LoopThread extends FastThreadLocalThread implements NodeThread {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private LoopThread(String kind, Runnable task) {

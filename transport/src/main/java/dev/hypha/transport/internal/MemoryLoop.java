@@ -1,5 +1,7 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
 import java.util.PriorityQueue;
@@ -8,11 +10,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The event loop of a memory transport: one thread, a queue and timers.
 final class MemoryLoop {
-    private static final Logger LOG = LoggerFactory.getLogger(MemoryLoop.class);
+    private static final Logger LOG = NodeLog.of(MemoryLoop.class);
 
     private final Queue<Runnable> tasks = PlatformDependent.newMpscQueue();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
@@ -21,7 +22,7 @@ final class MemoryLoop {
     private volatile boolean stopped;
 
     MemoryLoop(String name) {
-        thread = LoopThread.factory(name).newThread(this::run);
+        thread = LoopThread.factory(name).newThread(ErrorGuard.restarting("an event loop", this::run));
         thread.start();
     }
 

@@ -5,6 +5,7 @@ import dev.hypha.security.SecurityProvider.Encryption;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.spi.NodeReadings.TransportReadings;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.Endpoint;
@@ -21,7 +22,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
@@ -41,7 +41,6 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A transport over TCP and Unix sockets, with Netty. Each transport has one group of event loops.
 public final class NettyTransport implements Transport {
@@ -49,7 +48,7 @@ public final class NettyTransport implements Transport {
     /// fifth of that, with which the two ends would wait for each other many times.
     private static final int UNIX_SEND_BYTES = 1 << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
+    private static final Logger LOG = NodeLog.of(NettyTransport.class);
 
     private final TransportOptions options;
     private final SecurityProvider security;
@@ -73,7 +72,7 @@ public final class NettyTransport implements Transport {
         this.unwatch = security.watch(this::securityChanged);
         this.door = new Doorkeeper(options.handshakesPerAddressMax(), totals);
         this.io = NettyIo.choose(options.io());
-        this.loops = new MultiThreadIoEventLoopGroup(options.threads(), LoopThread.factory("hypha-io"), io.handlers());
+        this.loops = new EventLoops(options.threads(), io.handlers());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
 import io.netty.util.internal.PlatformDependent;
@@ -7,14 +8,13 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Queues the frames that wait to be written, and determines the order in which they are encoded: control frames first,
 /// then data frames while there is credit, with the chunks of large messages in between.
 ///
 /// Any thread may add frames; only the owner of the right to write removes them.
 final class Outbox {
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = NodeLog.of(Outbox.class);
 
     /// How many bytes of small frames may be sent before the next chunk of a large message.
     private static final long CHUNK_EVERY_BYTES = 64 * 1024;
@@ -128,7 +128,7 @@ final class Outbox {
                 credit.use(size);
                 smallBytes += size;
             }
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             drop(frame, new CloseReason(CloseReason.Kind.UNENCODABLE, e.toString()));
         }
     }

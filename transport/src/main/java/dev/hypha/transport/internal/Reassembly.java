@@ -1,5 +1,6 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.transport.FrameType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.HashMap;
@@ -39,11 +40,24 @@ final class Reassembly {
         if (messages.size() == MESSAGES_MAX) {
             throw new ProtocolException("more than " + MESSAGES_MAX + " unfinished messages");
         }
-        boolean kept = sink.acceptsLarge(type, id, FrameParser.sizeOf(total));
-        int room = kept ? total : Math.min(total, FrameLayout.LENGTH_MAX);
-        Message message = new Message(type, flags, id, total, memory.directBuffer(room + HEAD_BYTES), kept);
+        @Nullable ByteBuf whole = sink.acceptsLarge(type, id, FrameParser.sizeOf(total)) ? allocate(type, total) : null;
+        ByteBuf bytes =
+                whole != null ? whole : memory.directBuffer(Math.min(total, FrameLayout.LENGTH_MAX) + HEAD_BYTES);
+        Message message = new Message(type, flags, id, total, bytes, whole != null);
         messages.put(id, message);
         return message;
+    }
+
+    /// Returns null for arguments or a result that do not fit: their call can fail without the connection.
+    private @Nullable ByteBuf allocate(byte type, int total) {
+        try {
+            return memory.directBuffer(total + HEAD_BYTES);
+        } catch (OutOfMemoryError e) {
+            if (type != FrameType.SPAWN && type != FrameType.OUTCOME) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     void finish(Message message) {

@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
+import dev.hypha.spi.internal.NodeLog;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -31,11 +32,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import jdk.net.ExtendedSocketOptions;
 import jdk.net.UnixDomainPrincipal;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Creates the files of Unix sockets, and identifies the processes at their other end.
 final class UnixSockets {
-    private static final Logger LOG = LoggerFactory.getLogger(UnixSockets.class);
+    private static final Logger LOG = NodeLog.of(UnixSockets.class);
     private static final OptionalInt OWN_UID = ownUid();
     private static final Optional<UserPrincipal> OWN_USER = ownUser();
     private static final int HIDDEN_NAMES = Character.MAX_RADIX * Character.MAX_RADIX;

@@ -1,5 +1,7 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
 import dev.hypha.transport.TransportOptions;
@@ -10,7 +12,6 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Decides which thread writes the frames in the [Outbox].
 ///
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The event loop keeps the ownership while the socket accepts no more bytes.
 final class WriteQueue {
-    private static final Logger LOG = LoggerFactory.getLogger(WriteQueue.class);
+    private static final Logger LOG = NodeLog.of(WriteQueue.class);
     private static final VarHandle OWNED;
 
     /// The maximum number of bytes that are passed to the link at a time. Control frames can overtake the bytes
@@ -53,6 +54,8 @@ final class WriteQueue {
     private final DirectWritePolicy directWritePolicy = new DirectWritePolicy();
     private final Runnable loopTurn = this::writeOnLoop;
 
+    private final Runnable handOver;
+
     private boolean owned;
     private volatile @Nullable CloseReason closed;
     private volatile boolean finished;
@@ -70,6 +73,7 @@ final class WriteQueue {
             Traffic traffic,
             Runnable whenFinished) {
         this.link = link;
+        this.handOver = () -> link.execute(loopTurn);
         this.writer = writer;
         this.outbox = new Outbox(writer, credit, options.queuedBytesMax(), traffic);
         this.traffic = traffic;
@@ -152,7 +156,7 @@ final class WriteQueue {
 
     private void handToLoop() {
         try {
-            link.execute(loopTurn);
+            ErrorGuard.untilMemory(handOver);
         } catch (RejectedExecutionException e) {
             if (closed == null) {
                 closed = new CloseReason(CloseReason.Kind.LOCAL, "the transport is closed");
@@ -205,6 +209,16 @@ final class WriteQueue {
     ///
     /// @return whether this call still has the ownership
     private boolean drain() {
+        try {
+            return drainUnguarded();
+        } catch (Error e) {
+            // A part of a frame may be missing. Without the ownership given back, not even the end would be reported.
+            link.close();
+            return true;
+        }
+    }
+
+    private boolean drainUnguarded() {
         while (true) {
             if (closed != null) {
                 finish();
@@ -260,9 +274,9 @@ final class WriteQueue {
                     return true;
                 }
             }
-        } catch (IOException e) {
-            LOG.debug("direct write failed", e);
+        } catch (IOException | OutOfMemoryError e) {
             link.close();
+            LOG.debug("direct write failed", e);
         }
         return false;
     }

@@ -6,6 +6,7 @@ import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.TaskLocks;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,14 +14,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One claim to a lock: first a waiter, then its [Hold].
 ///
 /// Its deadline counts from the moment at which the last confirmed renewal was first sent. The group counts from a
 /// later moment, so the holder always gives up first.
 final class LockClaim implements Hold {
-    private static final Logger LOG = LoggerFactory.getLogger(Hold.class);
+    private static final Logger LOG = NodeLog.of(Hold.class);
     private static final int RENEWALS_PER_TTL = 4;
 
     /// The holder ends its TTL this much earlier, because clocks run at slightly different rates.

@@ -3,6 +3,7 @@ package dev.hypha.coordination.internal.net;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Subscription;
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,11 +11,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs the threads of watches, subscribers and candidacies, and interrupts them when the node ends. Thread safe.
 public final class Background {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
 
     private final Set<Subscription> running = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -84,7 +84,7 @@ public final class Background {
                 failing = false;
             } catch (InterruptedException e) {
                 LOG.trace("{} was interrupted", what);
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 if (ended || closed) {
                     return;
                 } else if (!(e instanceof CoordinationException)) {

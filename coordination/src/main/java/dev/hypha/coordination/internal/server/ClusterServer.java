@@ -14,6 +14,7 @@ import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.core.NodeServices;
 import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.spi.internal.NodeLog;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,12 +33,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One member of a replicated cluster. One thread follows the other members and founds the cluster; another runs the
 /// [Steward].
 public final class ClusterServer implements Server {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final Duration HURRIED = Duration.ofMillis(100);
     private static final Duration CALM = Duration.ofMillis(500);
 

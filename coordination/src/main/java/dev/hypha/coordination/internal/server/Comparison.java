@@ -12,6 +12,7 @@ import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,11 +24,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Compares the replicas of a group, on its leader. A log entry makes all of them compute a digest at the same index.
 final class Comparison {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// How often a member that has not reached the entry is asked. Each question waits for a second.

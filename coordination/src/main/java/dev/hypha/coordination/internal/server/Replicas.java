@@ -8,6 +8,7 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.server.MemberFolder.Duty;
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.GroupState;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +20,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Opens, creates and deletes the replicas of a member, and keeps its [MemberFolder] in step. Thread safe; the
 /// methods that change something block for the disk.
 final class Replicas implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final String FILES_MISSING = "its files are missing";
 
     private final MemberFolder folder;

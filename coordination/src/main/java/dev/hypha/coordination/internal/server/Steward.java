@@ -10,6 +10,7 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Spaces;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +26,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Looks after the groups that this member leads: compares their replicas, and changes their members. A lock makes
 /// sure that only one group of the cluster moves at a time.
 final class Steward {
-    private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
+    private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final String MOVES = Spaces.SYSTEM + "/moves";
     private static final Duration MOVES_TTL = Duration.ofSeconds(5);
     private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(3);

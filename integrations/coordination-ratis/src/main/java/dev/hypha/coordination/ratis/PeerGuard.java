@@ -2,6 +2,7 @@ package dev.hypha.coordination.ratis;
 
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.SpiffeId;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -13,7 +14,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Admits only the Raft messages of nodes. Ratis' services for clients and administration are closed to everyone.
 ///
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param member the id of this member
 record PeerGuard(String member, Optional<PeerTls> tls) implements ServerInterceptor {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerGuard.class);
+    private static final Logger LOG = NodeLog.of(PeerGuard.class);
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(

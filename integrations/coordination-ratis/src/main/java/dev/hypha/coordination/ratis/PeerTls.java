@@ -4,6 +4,7 @@ import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.security.tls.MutualTls;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.UncheckedIOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -31,7 +32,6 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Secures gRPC with the node's certificates.
 ///
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// Open connections are closed when their peer is no longer trusted, when the keys change, and at their maximum age;
 /// Raft connects again. gRPC does not expose its connections, so they are found through their event loops.
 final class PeerTls implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
+    private static final Logger LOG = NodeLog.of(PeerTls.class);
 
     private final MutualTls security;
     private final Set<SingleThreadEventLoop> loops = ConcurrentHashMap.newKeySet();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.coordination.spi.Replica;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,14 +34,13 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps one group running in the Ratis server, which calls that a division. Ratis stops a log for good after one
 /// failed write, so this class closes the division, and starts a new one when the disk accepts writes again.
 final class RatisDivision<C, R> {
     static final ClientId CLIENT = ClientId.randomId();
 
-    private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
+    private static final Logger LOG = NodeLog.of(RatisEngine.class);
     private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long MEASURE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;

@@ -4,6 +4,7 @@ import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.Group;
 import dev.hypha.coordination.spi.Replica;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +30,10 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.FileUtils;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One Ratis server with all groups of a member. A thread takes their snapshots, and restarts those that have failed.
 final class RatisEngine implements ConsensusEngine {
-    private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
+    private static final Logger LOG = NodeLog.of(RatisEngine.class);
     private static final Duration UPKEEP = Duration.ofMillis(500);
 
     private final EngineContext context;

@@ -1,5 +1,6 @@
 package dev.hypha.coordination.ratis;
 
+import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -9,14 +10,13 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Sends the last entry again if its acknowledgement was lost with a connection.
 ///
 /// Ratis 3.3 relies on the next entry for that, because heartbeats acknowledge nothing. But a new leader accepts no
 /// entry until its first one is committed, so it would lead for ever without answering.
 final class ResendingAppender extends GrpcLogAppender {
-    private static final Logger LOG = LoggerFactory.getLogger(ResendingAppender.class);
+    private static final Logger LOG = NodeLog.of(ResendingAppender.class);
 
     /// An acknowledgement that is just being handled looks like a lost one.
     private static final long PATIENCE_NANOS = Duration.ofMillis(200).toNanos();

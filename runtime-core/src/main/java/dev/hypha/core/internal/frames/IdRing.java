@@ -28,6 +28,8 @@ public final class IdRing<T extends IdRing.Entry> {
     private volatile AtomicReferenceArray<@Nullable T> slots = new AtomicReferenceArray<>(INITIAL_SIZE);
     private final Map<Long, T> longLived = new ConcurrentHashMap<>();
     private volatile boolean hasLongLived;
+    /// Only a hint, so threads may overwrite each other.
+    private int lastFound;
 
     /// An entry of a ring.
     public interface Entry {
@@ -120,9 +122,19 @@ public final class IdRing<T extends IdRing.Entry> {
         return true;
     }
 
-    /// Whether all entries have ended. The search begins at a random place, so it is short while there are many.
+    /// Whether all entries have ended. The search goes on from the entry that it found last, so that asking after each
+    /// end reads the array once in all.
     public boolean isEmpty() {
-        return look(_ -> false);
+        AtomicReferenceArray<@Nullable T> current = slots;
+        for (int i = 0, start = lastFound; i < current.length(); i++) {
+            int index = index(start + (long) i, current);
+            @Nullable T entry = current.getAcquire(index);
+            if (entry != null && isLive(entry)) {
+                lastFound = index;
+                return false;
+            }
+        }
+        return longLived.values().stream().noneMatch(this::isLive);
     }
 
     /// The number of places that [#all] reads.

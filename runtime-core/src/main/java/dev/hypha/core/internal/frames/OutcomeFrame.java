@@ -50,41 +50,55 @@ public final class OutcomeFrame {
         ((FunctionDescriptor<?, Object>) function).writeResult(result, out);
     }
 
-    public static Failure unencodable(FunctionDescriptor<?, ?> function, RuntimeException e) {
+    public static Failure unencodable(FunctionDescriptor<?, ?> function, Throwable e) {
         return new Failure.Incompatible(
                 "HYP-WIRE-005", "the result of " + function.name() + " cannot be sent: " + reason(e), true);
     }
 
     /// The failure for arguments that are malformed, or have other types than the function expects. The latter
     /// does not cause a [WireException].
-    public static Failure unreadable(FunctionDescriptor<?, ?> function, RuntimeException e) {
+    public static Failure unreadable(FunctionDescriptor<?, ?> function, Throwable e) {
         return new Failure.Incompatible(
                 "HYP-WIRE-006", "the arguments of " + function.name() + " cannot be read: " + reason(e), false);
     }
 
     /// The failure for a result that is malformed, or has another type than the function declares.
-    public static Failure unreadableResult(FunctionDescriptor<?, ?> function, RuntimeException e) {
+    public static Failure unreadableResult(FunctionDescriptor<?, ?> function, Throwable e) {
         return new Failure.Incompatible(
                 "HYP-WIRE-007", "the result of " + function.name() + " cannot be read: " + reason(e), true);
     }
 
     /// The failure for data that a caller could not send.
-    public static Failure unencodable(String what, RuntimeException e) {
+    public static Failure unencodable(String what, Throwable e) {
         return new Failure.Incompatible("HYP-WIRE-004", what + " cannot be sent: " + reason(e), false);
     }
 
-    private static String reason(RuntimeException e) {
-        return e instanceof WireException ? String.valueOf(e.getMessage()) : e.toString();
+    private static String reason(Throwable e) {
+        if (e instanceof WireException) {
+            return String.valueOf(e.getMessage());
+        }
+        return ThrowableData.of(e).headline()
+                + (e instanceof OutOfMemoryError
+                        ? "; give the process more memory, or send the data through a channel"
+                        : "");
     }
 
     /// Refuses a call that has no execution.
     ///
     /// @param callId the call
     /// @param failure the reason
-    public record Refusal(long callId, Failure failure) implements OutgoingFrame {
+    /// @param waitsForMemory whether the call is rejected only until other large calls have ended
+    public record Refusal(long callId, Failure failure, boolean waitsForMemory) implements OutgoingFrame {
+        public Refusal(long callId, Failure failure) {
+            this(callId, failure, false);
+        }
+
         @Override
         public void writeTo(FrameWriter out) {
             writeFailure(callId, failure, false, out);
+            if (waitsForMemory) {
+                out.writeBoolean(true);
+            }
         }
 
         @Override

@@ -1,5 +1,8 @@
 package dev.hypha.core.internal.frames;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /// Remembers which tasks of one origin this node has accepted, so that it accepts none twice. It is a sliding window
 /// over their numbers with one bit for each, as IPsec uses it against replayed packets (RFC 6479).
 ///
@@ -10,6 +13,9 @@ public final class ReplayWindow {
     private static final int WORDS = BITS / Long.SIZE;
 
     private final long[] seen = new long[WORDS];
+    /// Tasks that are remembered beyond the window.
+    private final Set<Long> kept = new HashSet<>();
+
     private long highest = -1;
 
     /// Records a task.
@@ -19,7 +25,7 @@ public final class ReplayWindow {
         if (sequence > highest) {
             advance(sequence);
         } else if (highest - sequence >= BITS - Long.SIZE) {
-            return true;
+            return !kept.contains(sequence);
         }
         int word = word(sequence);
         long bit = 1L << sequence;
@@ -30,8 +36,14 @@ public final class ReplayWindow {
         return true;
     }
 
+    /// Remembers a task for good, because its caller may send it again much later.
+    public synchronized void keep(long sequence) {
+        kept.add(sequence);
+    }
+
     /// Removes a task that was not started.
     public synchronized void forget(long sequence) {
+        kept.remove(sequence);
         if (sequence <= highest && highest - sequence < BITS - Long.SIZE) {
             seen[word(sequence)] &= ~(1L << sequence);
         }

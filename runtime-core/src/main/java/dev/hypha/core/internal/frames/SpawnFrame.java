@@ -22,7 +22,8 @@ public final class SpawnFrame {
     static final int CALLERS = 1 << 1;
     static final int TRACE = 1 << 2;
     static final int NAME = 1 << 3;
-    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME;
+    static final int LOG_CONTEXT = 1 << 4;
+    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT;
 
     /// The longest name of a call, in characters.
     public static final int NAME_LENGTH_MAX = 256;
@@ -46,13 +47,14 @@ public final class SpawnFrame {
             Callers callers,
             @Nullable TraceContext trace,
             @Nullable String name,
+            LogEntries log,
             @Nullable Checkpoint checkpoint) {
         CallOptions options = call.options();
         int flags = (deadlineNanos != 0 ? TIMEOUT : 0)
                 | (attempt > 1 ? ATTEMPT : 0)
                 | (priority != 0 ? PRIORITY : 0)
                 | (detached ? DETACHED : 0)
-                | (callers.isNone() && trace == null && name == null ? 0 : DEMANDS)
+                | (callers.isNone() && trace == null && name == null && log.isEmpty() ? 0 : DEMANDS)
                 | (checkpoint != null ? CHECKPOINT : 0);
         if (options != CallOptions.DEFAULT) {
             flags |= (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
@@ -77,7 +79,7 @@ public final class SpawnFrame {
             out.writeString(options.idempotencyKey().orElse(""));
         }
         if ((flags & DEMANDS) != 0) {
-            writeMore(out, Demands.of(options.placement()), callers, trace, name);
+            writeMore(out, Demands.of(options.placement()), callers, trace, name, log);
         }
         if (checkpoint != null) {
             checkpoint.writeCounted(out);
@@ -85,11 +87,17 @@ public final class SpawnFrame {
     }
 
     private static void writeMore(
-            FrameWriter out, Demands demands, Callers callers, @Nullable TraceContext trace, @Nullable String name) {
+            FrameWriter out,
+            Demands demands,
+            Callers callers,
+            @Nullable TraceContext trace,
+            @Nullable String name,
+            LogEntries log) {
         out.writeByte((byte) ((demands.rejecting() ? REJECTING : 0)
                 | (callers.isNone() ? 0 : CALLERS)
                 | (trace == null ? 0 : TRACE)
-                | (name == null ? 0 : NAME)));
+                | (name == null ? 0 : NAME)
+                | (log.isEmpty() ? 0 : LOG_CONTEXT)));
         demands.write(out);
         if (!callers.isNone()) {
             CallersTable.write(callers, out);
@@ -99,6 +107,9 @@ public final class SpawnFrame {
         }
         if (name != null) {
             out.writeString(name);
+        }
+        if (!log.isEmpty()) {
+            log.write(out);
         }
     }
 }

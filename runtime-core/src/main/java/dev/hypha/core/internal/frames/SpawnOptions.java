@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param callers the identities on whose behalf it is made, including the sender
 /// @param trace the caller's position in a trace, if there is one
 /// @param name the name that the caller gave to the call, if there is one
+/// @param logEntries the entries of the caller's log context
 /// @param checkpoint the checkpoint of an earlier attempt, if there is one
 public record SpawnOptions(
         long timeoutNanos,
@@ -29,12 +30,13 @@ public record SpawnOptions(
         Callers callers,
         @Nullable TraceContext trace,
         @Nullable String name,
+        LogEntries logEntries,
         @Nullable Checkpoint checkpoint) {
     /// The options of a frame without flags.
     ///
     /// @param callers the identity at the other end of the connection
     public static SpawnOptions plain(Callers callers) {
-        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, null);
+        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null);
     }
 
     /// Reads the options that [SpawnFrame#begin] wrote after the number of the task.
@@ -53,6 +55,7 @@ public record SpawnOptions(
         Callers callers = table.direct();
         @Nullable TraceContext trace = null;
         @Nullable String name = null;
+        LogEntries log = LogEntries.NONE;
         if ((flags & SpawnFrame.DEMANDS) != 0) {
             int more = in.readByte();
             if ((more & ~SpawnFrame.MORE_FLAGS) != 0) {
@@ -62,6 +65,7 @@ public record SpawnOptions(
             callers = (more & SpawnFrame.CALLERS) != 0 ? table.read(in) : callers;
             trace = (more & SpawnFrame.TRACE) != 0 ? Traces.read(in) : null;
             name = (more & SpawnFrame.NAME) != 0 ? readName(in) : null;
+            log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? LogEntries.read(in) : log;
         }
         @Nullable Checkpoint checkpoint = (flags & SpawnFrame.CHECKPOINT) != 0 ? Checkpoint.readCounted(in) : null;
         return new SpawnOptions(
@@ -74,6 +78,7 @@ public record SpawnOptions(
                 callers,
                 trace,
                 name,
+                log,
                 checkpoint);
     }
 

@@ -1,0 +1,105 @@
+package dev.hypha.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
+import dev.hypha.testkit.Probe;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// What a function can do to the whole process of a worker, which only a separate JVM can show.
+@Timeout(120)
+class HarmfulFunctionsTest {
+    private static final Placement WORKER = Placement.onNode(new NodeId("worker"));
+
+    private static ProcessBuilder worker(String jvmOptions) throws IOException {
+        ProcessBuilder command = ChildNode.command(
+                System.getProperty("java.class.path"), "--name", "worker", "--listen", "tcp://127.0.0.1:0");
+        command.environment().put("JDK_JAVA_OPTIONS", "-XX:+UseSerialGC " + jvmOptions);
+        return command.redirectErrorStream(true);
+    }
+
+    private static ClusterRuntime client(ChildNode worker) {
+        return ClusterRuntime.builder().client().peers(worker.endpoint()).start();
+    }
+
+    private static Failure failure(JoinHandle<?> handle) throws InterruptedException {
+        return assertInstanceOf(Outcome.Failed.class, handle.outcome()).failure();
+    }
+
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        Probe.create().await("change", condition);
+    }
+
+    @Test
+    void aWorkerGoesOnAfterItsMemoryHasRunOut() throws Exception {
+        try (ChildNode worker = new ChildNode(worker("-Xmx48m").start());
+                ClusterRuntime other = ClusterRuntime.builder()
+                        .node("other")
+                        .listen("tcp://127.0.0.1:0")
+                        .peers(worker.endpoint())
+                        .start()) {
+            await(() ->
+                    other.explain(HarmfulCalls.fillHeap().on(WORKER)).chosen().isPresent());
+            for (int i = 0; i < 3; i++) {
+                assertTrue(
+                        failure(other.spawn(HarmfulCalls.fillHeap().on(WORKER))).mayHaveRun());
+            }
+            JoinHandle<Void> reporting =
+                    other.spawn(HarmfulCalls.reportAndWait().on(WORKER));
+            await(() -> reporting.progress().done() == 1);
+            reporting.cancel();
+
+            while (other.spawn(HarmfulCalls.fetch("other", 1).on(WORKER)).join().startsWith("HYP-PLACE-001")) {
+                Thread.onSpinWait(); // the worker connects to the other node when its membership has found it
+            }
+            for (int megabytes : List.of(45, 60)) { // too large for the heap, and for a buffer
+                String outcome = other.spawn(
+                                HarmfulCalls.fetch("other", megabytes << 20).on(WORKER))
+                        .join();
+                assertTrue(outcome.startsWith("HYP-WIRE-007") && outcome.contains("more memory"), outcome);
+            }
+        }
+    }
+
+    @Test
+    void systemExitIsNamedAndNotRetried() throws Exception {
+        try (ChildNode worker = new ChildNode(worker("").start());
+                ClusterRuntime client = client(worker)) {
+
+            Failure failure = failure(client.spawn(HarmfulCalls.exit().retrying(RetryPolicy.upTo(3))));
+            assertTrue(failure.message().contains("Harmful.exit has called System.exit at"), failure.message());
+            worker.awaitLine("HYP-CALL-017");
+            assertEquals(3, worker.awaitExit());
+        }
+    }
+
+    @Test
+    void aWorkerAnswersWhileNobodyReadsItsLog() throws Exception {
+        try (ChildNode worker =
+                        new ChildNode(worker("").redirectErrorStream(false).start());
+                ClusterRuntime client = client(worker)) {
+            JoinHandle<Void> flooding = client.spawn(HarmfulCalls.flood());
+            await(() -> flooding.progress().done() == 1);
+            for (int i = 0; i < 2; i++) { // the membership logs each client that joins
+                try (ClusterRuntime joining = client(worker)) {
+                    await(() -> client.view().node(joining.self().id()).isPresent());
+                }
+            }
+            assertFalse(flooding.isDone());
+            assertEquals(2, client.spawn(HarmfulCalls.length(new byte[2])).join());
+            client.kill();
+        }
+    }
+}

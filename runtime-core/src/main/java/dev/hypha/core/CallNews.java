@@ -1,0 +1,40 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.frames.IdRing;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// Finds the calls of one connection that have something to report to their caller: a start, progress or a checkpoint.
+/// The work of a tick does not grow with the number of calls that wait.
+final class CallNews {
+    /// A larger table is searched for started calls less often than every tick.
+    static final int PLACES_PER_TICK = 32 * 1024;
+
+    private final Queue<RemoteExecution> changed = new ConcurrentLinkedQueue<>();
+    /// Used only by the thread of the timers.
+    private int placesDue;
+
+    /// Adds a call that has new progress or a new checkpoint.
+    void add(RemoteExecution execution) {
+        if ((execution.setBits(Lifecycle.HAS_NEWS) & Lifecycle.HAS_NEWS) == 0) {
+            changed.add(execution);
+        }
+    }
+
+    /// Sends the news. Called every tick.
+    void tell(IdRing<RemoteExecution> all) {
+        for (int left = changed.size(); left > 0; left--) {
+            RemoteExecution each = changed.remove();
+            each.clearBits(Lifecycle.HAS_NEWS); // first, so that later news add it again
+            each.tellNews();
+        }
+        placesDue += PLACES_PER_TICK;
+        if (placesDue >= all.capacity()) {
+            placesDue = 0;
+            boolean unusedAll = all.look(each -> {
+                each.tellRunning();
+                return true;
+            });
+        }
+    }
+}

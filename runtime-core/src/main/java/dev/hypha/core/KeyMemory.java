@@ -1,0 +1,169 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/// The outcomes of the last idempotency keys of a node, limited in number and in bytes. Not thread-safe.
+///
+/// Over the limit in bytes, the oldest outcomes are dropped but their keys stay, so that a repeated call fails instead
+/// of running again. Results are kept encoded: only so is their size known.
+final class KeyMemory {
+    static final int KEYS_MAX = 10_000;
+    /// Smaller outcomes are never dropped, as that would free little.
+    private static final int SMALL_BYTES_MAX = 256;
+
+    private static final int FRAME_BYTES = 64;
+
+    private final long bytesMax;
+    /// The least recently used come first, here and in [#large].
+    private final SequencedMap<Key, Remembered> outcomes = new LinkedHashMap<>();
+
+    private final SequencedSet<Key> large = new LinkedHashSet<>();
+    private long bytes;
+
+    record Key(long functionId, String text) {}
+
+    /// How the run of a key has ended.
+    sealed interface Remembered {
+        /// Reports it as the outcome of another call.
+        ///
+        /// @return null, or a failure if there is no result
+        @Nullable
+        Failure report(Execution repeated);
+
+        /// The approximate memory that it takes.
+        long bytes();
+
+        /// The number of the attempt that has failed; 0 after a success.
+        int failedAttempt();
+    }
+
+    private record Result(byte[] encoded) implements Remembered {
+        @Override
+        public @Nullable Failure report(Execution repeated) {
+            @Nullable Object value;
+            try {
+                value = repeated.function()
+                        .readResult(new WireReader(repeated.node.values(), ByteBuffer.wrap(encoded)));
+            } catch (RuntimeException | Error e) {
+                return fail(repeated, OutcomeFrame.unreadableResult(repeated.function(), e));
+            }
+            return repeated.succeeded(value);
+        }
+
+        @Override
+        public long bytes() {
+            return encoded.length;
+        }
+
+        @Override
+        public int failedAttempt() {
+            return 0;
+        }
+    }
+
+    private record Failed(Failure failure, long bytes, int failedAttempt) implements Remembered {
+        @Override
+        public Failure report(Execution repeated) {
+            return fail(repeated, failure);
+        }
+    }
+
+    private record Dropped(int failedAttempt) implements Remembered {
+        @Override
+        public Failure report(Execution repeated) {
+            return fail(
+                    repeated,
+                    new Failure.Incompatible(
+                            "HYP-CALL-016",
+                            "a call of " + repeated.function().name() + " with this idempotency key has "
+                                    + (failedAttempt == 0 ? "succeeded" : "failed") + " on node " + repeated.node()
+                                    + ", which had no room to keep its outcome, and does not run it again; return less, give the"
+                                    + " node a larger heap, or use a new key",
+                            true));
+        }
+
+        @Override
+        public long bytes() {
+            return 0;
+        }
+    }
+
+    KeyMemory(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    private static Failure fail(Execution repeated, Failure failure) {
+        repeated.failed(failure);
+        return failure;
+    }
+
+    /// Encodes a result. Any thread may call this.
+    Remembered result(Execution first, @Nullable Object value) {
+        try {
+            WireWriter out = new WireWriter(first.node.values(), ByteBuffer.allocate(SMALL_BYTES_MAX));
+            OutcomeFrame.writeResult(first.function(), value, out);
+            int size = out.buffer().position();
+            return size > bytesMax
+                    ? new Dropped(0)
+                    : new Result(Arrays.copyOf(out.buffer().array(), size));
+        } catch (RuntimeException | Error e) {
+            return new Dropped(0);
+        }
+    }
+
+    static Remembered failure(Failure failure, int attempt) {
+        return new Failed(failure, failure instanceof Failure.Threw threw ? bytesOf(threw.thrown()) : 0, attempt);
+    }
+
+    private static long bytesOf(ThrowableData thrown) {
+        return 2L * thrown.message().length()
+                + (long) FRAME_BYTES * thrown.frames().size()
+                + thrown.cause().map(KeyMemory::bytesOf).orElse(0L)
+                + thrown.suppressed().stream().mapToLong(KeyMemory::bytesOf).sum();
+    }
+
+    @Nullable
+    Remembered get(Key key) {
+        @Nullable Remembered known = outcomes.get(key);
+        if (known != null) {
+            put(key, known);
+        }
+        return known;
+    }
+
+    void put(Key key, Remembered outcome) {
+        remove(key);
+        outcomes.put(key, outcome);
+        if (outcome.bytes() > SMALL_BYTES_MAX) {
+            large.add(key);
+            bytes += outcome.bytes();
+        }
+        if (outcomes.size() > KEYS_MAX) {
+            remove(outcomes.sequencedKeySet().getFirst());
+        }
+        while (bytes > bytesMax) {
+            outcomes.computeIfPresent(large.removeFirst(), (_, oldest) -> {
+                bytes -= oldest.bytes();
+                return new Dropped(oldest.failedAttempt());
+            });
+        }
+    }
+
+    private void remove(Key key) {
+        @Nullable Remembered removed = outcomes.remove(key);
+        if (removed != null && large.remove(key)) {
+            bytes -= removed.bytes();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Features;
+import dev.hypha.transport.PeerInfo;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The callee's side of detached calls that still wait when their connection ends. [UndecidedCalls] is the caller's.
+///
+/// | the caller | the calls |
+/// |---|---|
+/// | has closed the connection in good order | run here |
+/// | is declared dead | run here: idempotent ones always, others if the [Witnesses] allow it |
+/// | connects again | end, as it sends them again |
+/// | has declared this node dead, or none of this happens in time | end with a warning |
+///
+/// Until that is known, they hold neither a slot nor resources.
+final class OrphanedCalls {
+    static final long VERDICT_MILLIS = 60_000;
+
+    private enum Verdict {
+        NONE,
+        RUN_ALL,
+        RUN_IDEMPOTENT,
+        CALLER_BACK,
+        END
+    }
+
+    private final NodeParts node;
+    private final PeerInfo caller;
+    private final List<RemoteExecution> waiting = new ArrayList<>();
+    private Verdict verdict = Verdict.NONE;
+    private boolean timed;
+    /// Whether the caller was only declared dead, and so may return and send its calls again.
+    private volatile boolean mayReturn;
+
+    OrphanedCalls(NodeParts node, PeerInfo caller) {
+        this.node = node;
+        this.caller = caller;
+    }
+
+    /// Takes a call out of its queue, if it waits in one.
+    void add(RemoteExecution execution) {
+        if (execution.has(Lifecycle.ADOPTED) || !execution.suspend()) {
+            return;
+        }
+        execution.setBits(Lifecycle.ORPHANED);
+        Verdict known;
+        synchronized (this) {
+            // libraries start their tasks again themselves
+            known = FunctionInfo.isInternal(execution.function().name()) ? Verdict.END : verdict;
+            if (known == Verdict.NONE) {
+                waiting.add(execution);
+                if (!timed) {
+                    timed = true;
+                    var unusedTimer = node.timers().afterMillis(VERDICT_MILLIS, () -> decide(Verdict.END));
+                }
+            }
+        }
+        if (known != Verdict.NONE) {
+            follow(known, execution);
+        }
+    }
+
+    void closed(CloseReason reason) {
+        switch (reason.kind()) {
+            case REMOTE -> decide(node.departure().isClosed() ? Verdict.END : Verdict.RUN_ALL);
+            case LOCAL, DECLARED_DEAD, NOT_AUTHENTICATED -> decide(Verdict.END);
+            default -> {} // the caller may be alive
+        }
+    }
+
+    /// @param certain whether the caller's process is known to have ended, rather than to be silent
+    void callerDead(boolean certain) {
+        mayReturn = !certain;
+        boolean isOnlyOne = certain
+                || ((caller.features() & Features.ORPHANS) != 0
+                        && node.peers().witnesses().allowAdopting(caller.hello()));
+        decide(isOnlyOne ? Verdict.RUN_ALL : Verdict.RUN_IDEMPOTENT);
+    }
+
+    void callerBack() {
+        decide(Verdict.CALLER_BACK);
+    }
+
+    synchronized boolean isCallerBack() {
+        return verdict == Verdict.CALLER_BACK;
+    }
+
+    /// Only the first verdict counts.
+    private void decide(Verdict first) {
+        List<RemoteExecution> decided;
+        synchronized (this) {
+            if (verdict != Verdict.NONE) {
+                return;
+            }
+            verdict = first;
+            decided = List.copyOf(waiting);
+            waiting.clear();
+        }
+        decided.forEach(each -> follow(first, each));
+    }
+
+    private void follow(Verdict known, RemoteExecution execution) {
+        if (!execution.take(Lifecycle.ORPHANED)) {
+            return; // it was cancelled meanwhile
+        }
+        if (known == Verdict.RUN_ALL
+                || (known == Verdict.RUN_IDEMPOTENT
+                        && execution.function().traits().idempotent())) {
+            execution.setBits(Lifecycle.ADOPTED);
+            if (mayReturn) {
+                node.executions()
+                        .replayWindow(caller.hello())
+                        .keep(execution.id().sequence());
+            }
+            node.executions().admitAfterWaiting(execution);
+        } else {
+            execution.refuse(new Failure.NotStarted("the connection to its caller "
+                    + caller.hello().node() + " ended while it waited here, and that node may have placed it again"));
+        }
+    }
+}

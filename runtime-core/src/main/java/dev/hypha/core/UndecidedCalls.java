@@ -1,0 +1,118 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.NodeId;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Features;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The caller's side of detached calls that waited at a callee when their connection broke. The callee runs them if it
+/// takes this node for dead ([OrphanedCalls]), so those that are not idempotent wait here until it is clear that it
+/// does not:
+///
+/// | the callee | the calls |
+/// |---|---|
+/// | is connected again | are sent to it again; it refuses those that it has run |
+/// | is declared dead, and the [Witnesses] allow it | are placed again |
+/// | is restarted sooner than it could have declared this node dead and run them | are placed again |
+/// | none of this happens in time | are `Lost` |
+final class UndecidedCalls {
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final NodeParts node;
+    private final Map<CallerLink, Broken> broken = new HashMap<>();
+    /// The nodes that have certainly ended. Only the logical nodes of one JVM can know that, and they do not return.
+    private final Set<NodeId> killed = new HashSet<>();
+
+    private static final class Broken {
+        final long sinceNanos = System.nanoTime();
+        final Set<SpawnedCall<?>> calls = new LinkedHashSet<>();
+        /// Whether the connection ended suddenly, as it does with a killed process, and not after a silence.
+        final boolean reset;
+
+        boolean dead;
+
+        Broken(CloseReason reason) {
+            this.reset = reason.kind() == CloseReason.Kind.BROKEN;
+        }
+    }
+
+    UndecidedCalls(NodeParts node) {
+        this.node = node;
+    }
+
+    /// Offers a detached call whose connection has ended.
+    ///
+    /// @return false if its attempt is to end like that of any call
+    synchronized boolean takes(SpawnedCall<?> call, CallerLink link, CloseReason reason) {
+        if (node.departure().isClosed()) {
+            call.extras().handedOver = link.knows(Features.ORPHANS) || !call.isQueuedThere();
+            return false;
+        }
+        FunctionDescriptor<?, ?> function = call.call().function();
+        if (!call.isQueuedThere()
+                || !link.knows(Features.ORPHANS)
+                || reason.kind() == CloseReason.Kind.REMOTE
+                || function.traits().idempotent()
+                || FunctionInfo.isInternal(function.name())) {
+            return false;
+        }
+        broken.computeIfAbsent(link, _ -> new Broken(reason)).calls.add(call);
+        return true;
+    }
+
+    synchronized void declaredDead(NodeId callee) {
+        broken.forEach((link, each) -> each.dead |= link.peerId().equals(callee));
+    }
+
+    synchronized void killed(NodeId callee) {
+        killed.add(callee);
+    }
+
+    synchronized boolean isEmpty() {
+        return broken.isEmpty();
+    }
+
+    /// Goes on with the calls whose fate has become clear. Called every tick, and when the node has closed.
+    synchronized void look() {
+        broken.entrySet().removeIf(each -> {
+            @Nullable Consumer<SpawnedCall<?>> next = next(each.getKey(), each.getValue());
+            if (next != null) {
+                Thread.startVirtualThread(() -> each.getValue().calls.forEach(next));
+            }
+            return next != null;
+        });
+    }
+
+    private @Nullable Consumer<SpawnedCall<?>> next(CallerLink link, Broken state) {
+        NodeId callee = link.peerId();
+        long age = System.nanoTime() - state.sinceNanos;
+        @Nullable CallerLink now = node.peers().linkTo(callee);
+        if (node.departure().isClosed() || age > TimeUnit.MILLISECONDS.toNanos(OrphanedCalls.VERDICT_MILLIS)) {
+            return call -> call.attemptFailed(new Failure.Lost(callee), link);
+        }
+        if (now != null && !now.isClosed() && now.incarnation() == link.incarnation()) {
+            return call -> node.dispatcher().sendAgain(call, link, now);
+        }
+        boolean restarted = now != null && !now.isClosed();
+        if (killed.contains(callee)
+                || (restarted && state.reset && age < RESTART_NANOS)
+                || ((restarted || state.dead)
+                        && node.peers()
+                                .witnesses()
+                                .allowPlacingAgain(callee, node.hello().runsCalls()))) {
+            link.retire(); // a new process of that name has not refused them
+            return call -> call.attemptFailed(
+                    new Failure.NotStarted("node " + callee + " was lost while the call waited in its queue"), link);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,173 @@
+package dev.hypha.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Call;
+import dev.hypha.Placement;
+import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.transport.Endpoint;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// The queues and tables of a node at ten times the size that programs usually give them. The tests count operations,
+/// because a time would depend on the machine.
+@Timeout(120)
+class LongQueuesTest {
+    private static final int CALLS = 100_000;
+
+    private final FakeTransport.Network network = new FakeTransport.Network();
+    private final Node node =
+            TestNodes.node("node", new FakeTransport(network), NodeOptions.DEFAULT.withConcurrency(1));
+
+    @AfterEach
+    void close() {
+        node.kill();
+    }
+
+    private TestOwner requiring(Map<String, Long> resources) {
+        TestOwner call = new TestOwner(node);
+        call.family().demands(new Demands(resources, false, List.of()));
+        return call;
+    }
+
+    @Test
+    void waitingForResourcesCostsTheSameAtAnyLength() {
+        Deque<Execution> holders = new ArrayDeque<>();
+        Reservations reservations = new Reservations(Map.of("db", 4L, "gpu", 1L), CALLS, holders::add);
+        List<Map<String, Long>> kinds = List.of(Map.of("db", 1L), Map.of("db", 2L, "gpu", 1L), Map.of("gpu", 1L));
+        List<Execution> calls = new ArrayList<>();
+        for (int i = 0; i < CALLS; i++) {
+            Execution call = requiring(kinds.get(i % kinds.size()));
+            calls.add(call);
+            if (reservations.enter(call, call.demands(), i % 5) == Gate.Entry.RUN) {
+                holders.add(call);
+            }
+        }
+        int ended = 0;
+        for (int i = 0; i < CALLS; i += 2) {
+            ended += reservations.remove(calls.get(i)) ? 1 : 0;
+        }
+        for (; !holders.isEmpty(); ended++) {
+            assertTrue(reservations.free("db") >= 0 && reservations.free("gpu") >= 0);
+            reservations.leave(holders.remove());
+        }
+        assertEquals(CALLS, ended);
+        assertTrue(reservations.examined() < 6L * CALLS, reservations.examined() + " checks");
+    }
+
+    @Test
+    void aCallOvertakesOnlyThoseThatNeedOtherResources() {
+        Reservations reservations = new Reservations(Map.of("db", 2L, "gpu", 1L), CALLS, _ -> {});
+        List<Gate.Entry> entries = Stream.of(Map.of("db", 1L), Map.of("db", 2L), Map.of("db", 1L), Map.of("gpu", 1L))
+                .map(this::requiring)
+                .map(call -> reservations.enter(call, call.demands(), 0))
+                .toList();
+        assertEquals(List.of(Gate.Entry.RUN, Gate.Entry.WAIT, Gate.Entry.WAIT, Gate.Entry.RUN), entries);
+    }
+
+    @Test
+    void aLookAtTheQueueForSlotsReadsOnlyItsHead() {
+        Gate gate = new Gate(1, CALLS, _ -> {});
+        List<Execution> calls = Stream.<Execution>generate(() -> new TestOwner(node))
+                .limit(CALLS)
+                .toList();
+        for (int i = 0; i < CALLS; i++) {
+            var unusedEntry = gate.enter(calls.get(i), i == CALLS - 1 ? 9 : i % 3 - 1);
+        }
+        List<Execution> seen = new ArrayList<>();
+        gate.look(each -> seen.add(each) && seen.size() < 2);
+        assertEquals(List.of(calls.getLast(), calls.get(2)), seen);
+    }
+
+    @Test
+    void endingAllEntriesOfATableReadsEachAFewTimes() {
+        AtomicLong reads = new AtomicLong();
+        BitSet ended = new BitSet();
+        record Entry(int id, BitSet ended, AtomicLong reads) implements IdRing.Entry {
+            @Override
+            public boolean isUnder(IdRing<?> ring, long asked) {
+                reads.incrementAndGet();
+                return asked == id && !ended.get(id);
+            }
+
+            @Override
+            public long idIn(IdRing<?> ring) {
+                return id;
+            }
+        }
+        IdRing<Entry> ring = new IdRing<>();
+        IntStream.range(0, CALLS).forEach(id -> ring.put(id, new Entry(id, ended, reads)));
+        List<Entry> all = new ArrayList<>(ring.all());
+        reads.set(0);
+        for (Entry each : all) { // in their order, as calls end
+            assertFalse(ring.isEmpty());
+            ended.set(each.id());
+        }
+        assertTrue(ring.isEmpty());
+        assertTrue(reads.get() < 5L * CALLS, reads + " reads");
+    }
+
+    @Test
+    void everyCallThatWaitsForNodesIsWokenOnce() {
+        Destinations destinations = node.peers().destinations();
+        AtomicInteger woken = new AtomicInteger();
+        for (int i = 0; i < CALLS; i++) {
+            destinations.whenChangedSince(destinations.viewNumber(), woken::incrementAndGet, TimeUnit.HOURS.toNanos(1));
+        }
+        destinations.changed();
+        destinations.changed();
+        assertEquals(CALLS, woken.get());
+    }
+
+    @Test
+    void theQueueOfALostCallerIsEmptiedWhileSlotsBecomeFree() throws InterruptedException {
+        Node caller = TestNodes.node("caller", new FakeTransport(network), NodeOptions.DEFAULT);
+        caller.peers().add(node.listen(new Endpoint.Memory("long-queue")));
+        assertTrue(caller.peers().awaitConnected(ChannelFixture.WAIT));
+        Call<Void> call = TestFunctionsCalls.sleep(600_000).on(Placement.onNode(node.id()));
+        for (int i = 0; i < CALLS / 2; i++) {
+            var unusedHandle = caller.spawn(call);
+        }
+        Gate gate = node.parts().executions().gate();
+        assertTrue(Quiet.await(ChannelFixture.WAIT, () -> gate.queued() == CALLS / 2 - 1));
+        caller.kill();
+        assertTrue(Node.awaitQuiet(List.of(node), ChannelFixture.WAIT));
+        assertEquals(3, node.spawn(TestFunctionsCalls.add(1, 2)).join());
+    }
+
+    @Test
+    void timersGoOnAfterErrors() throws InterruptedException {
+        CountDownLatch ticks = new CountDownLatch(3);
+        CountDownLatch once = new CountDownLatch(2);
+        node.parts().timers().everyMillis(1, () -> {
+            if (ticks.getCount() > 0) {
+                ticks.countDown();
+                throw new StackOverflowError();
+            }
+        });
+        var unusedTimer = node.parts().timers().afterMillis(1, () -> {
+            once.countDown();
+            if (once.getCount() > 0) {
+                throw new OutOfMemoryError("for a moment");
+            }
+        });
+        ticks.await();
+        once.await();
+    }
+}

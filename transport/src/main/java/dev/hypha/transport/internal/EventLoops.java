@@ -1,0 +1,26 @@
+package dev.hypha.transport.internal;
+
+import dev.hypha.spi.internal.ErrorGuard;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import java.util.concurrent.Executor;
+
+/// Netty's event loops, which go on after an `Error`. Netty's own end with it, and their connections stay open and
+/// deaf.
+final class EventLoops extends MultiThreadIoEventLoopGroup {
+    EventLoops(int threads, IoHandlerFactory handlers) {
+        super(threads, LoopThread.factory("hypha-io"), handlers);
+    }
+
+    @Override
+    protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... unused) {
+        return new SingleThreadIoEventLoop(this, executor, handlers) {
+            @Override
+            protected void run() {
+                ErrorGuard.restarting("an event loop", super::run).run();
+            }
+        };
+    }
+}
