@@ -48,6 +48,7 @@ final class KeyMemory {
         int failedAttempt();
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares or changes it
     private record Result(byte[] encoded) implements Remembered {
         @Override
         public @Nullable Failure report(Execution repeated) {
