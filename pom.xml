@@ -24,6 +24,7 @@
     <module>runtime-api</module>
     <module>processor</module>
     <module>codec</module>
+    <module>yaml</module>
     <module>security</module>
     <module>transport</module>
     <module>placement</module>

@@ -43,6 +43,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>yaml</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>security</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -38,6 +38,11 @@
       <artifactId>jmdns</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>yaml</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>

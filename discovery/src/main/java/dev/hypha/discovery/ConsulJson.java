@@ -1,11 +1,15 @@
 package dev.hypha.discovery;
 
+import dev.hypha.yaml.internal.YamlDocument;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
+import org.snakeyaml.engine.v2.constructor.StandardConstructor;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /// Reads the JSON (RFC 8259) in Consul's answers with a parser for YAML 1.2, which includes JSON. The results are only
@@ -21,18 +25,20 @@ final class ConsulJson {
 
     static @Nullable Object read(String text) {
         // JSON has no aliases, and they could expand to huge values.
-        LoadSettings settings = LoadSettings.builder()
+        LoadSettingsBuilder rules = LoadSettings.builder()
                 .setSchema(new JsonSchema())
                 .setAllowDuplicateKeys(false)
                 .setMaxAliasesForCollections(0)
-                .setCodePointLimit(LENGTH_MAX)
-                .build();
+                .setCodePointLimit(LENGTH_MAX);
         String start = text.substring(0, Math.min(text.length(), SHOWN_MAX));
         if (text.isEmpty() || "[{".indexOf(text.charAt(0)) < 0) {
             throw new IllegalArgumentException("no JSON list or object: '" + start + "'");
         }
         try {
-            return new Load(settings).loadFromString(text);
+            Optional<Node> root = YamlDocument.read(text, rules, tag -> {
+                throw new YamlEngineException(tag);
+            });
+            return new StandardConstructor(rules.build()).constructSingleDocument(root);
         } catch (YamlEngineException e) {
             throw new IllegalArgumentException("no JSON: '" + start + "'", e);
         }

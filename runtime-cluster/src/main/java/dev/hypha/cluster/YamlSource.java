@@ -1,12 +1,12 @@
 package dev.hypha.cluster;
 
+import dev.hypha.yaml.internal.YamlDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -30,7 +30,8 @@ final class YamlSource {
     static void read(String name, String text, Settings settings) {
         Optional<Node> root;
         try {
-            root = new Compose(LoadSettings.builder().setLabel(name).build()).composeString(text);
+            root = YamlDocument.read(
+                    text, LoadSettings.builder().setLabel(name), tag -> settings.problem("002", name + ",", tag));
         } catch (YamlEngineException e) {
             settings.problem("003", name, "is not valid YAML: " + e.getMessage());
             return;

@@ -9,9 +9,10 @@ import dev.hypha.graph.JobSpec.Execution;
 import dev.hypha.graph.JobSpec.Schema;
 import dev.hypha.graph.JobSpec.State;
 import dev.hypha.graph.internal.Failures;
+import dev.hypha.yaml.internal.YamlDocument;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -43,10 +44,11 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /// Values are read as text: no objects are constructed from them. Unknown keys, duplicate keys, lists and values of
 /// the wrong kind are refused, each with its path. Anchors and merge keys (`<<: *name`) work.
 public final class JobFile {
-    private final Problems problems = new Problems();
+    private final Problems problems;
     private final JobSections sections;
 
-    private JobFile(MappingNode job) {
+    private JobFile(MappingNode job, Problems problems) {
+        this.problems = problems;
         sections = new JobSections(job, problems);
     }
 
@@ -56,8 +58,8 @@ public final class JobFile {
     /// @return the job
     /// @throws GraphException if it cannot be read, or does not describe a job
     public static JobSpec read(Path file) {
-        try (InputStream in = new ByteArrayInputStream(Files.readAllBytes(file))) {
-            return parse(file.toString(), compose -> compose.composeInputStream(in));
+        try (Reader in = new YamlUnicodeReader(new ByteArrayInputStream(Files.readAllBytes(file)))) {
+            return parse(file.toString(), in.readAllAsString());
         } catch (CharacterCodingException e) {
             throw new GraphException(
                     Kind.SPECIFICATION, "the job file " + file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
@@ -72,28 +74,20 @@ public final class JobFile {
     /// @return the job
     /// @throws GraphException if it does not describe a job
     public static JobSpec parse(String text) {
-        try {
-            return parse("the job", compose -> compose.composeString(text));
-        } catch (CharacterCodingException e) {
-            throw new IllegalStateException("a text has been decoded already", e);
-        }
+        return parse("the job", text);
     }
 
-    private static JobSpec parse(String label, Function<Compose, Optional<Node>> text) throws CharacterCodingException {
+    private static JobSpec parse(String label, String text) {
+        Problems problems = new Problems();
         Optional<Node> root;
         try {
-            root = text.apply(new Compose(LoadSettings.builder()
-                    .setLabel(label)
-                    .setAllowNonScalarKeys(true)
-                    .build()));
+            root = YamlDocument.read(
+                    text, LoadSettings.builder().setLabel(label).setAllowNonScalarKeys(true), problems::add);
         } catch (YamlEngineException e) {
-            if (e.getCause() instanceof CharacterCodingException undecoded) {
-                throw undecoded;
-            }
             throw new GraphException(Kind.SPECIFICATION, "the job is no YAML or JSON", e);
         }
         if (root.orElse(null) instanceof MappingNode mapping) {
-            return new JobFile(mapping).spec();
+            return new JobFile(mapping, problems).spec();
         }
         throw new GraphException(
                 Kind.SPECIFICATION,

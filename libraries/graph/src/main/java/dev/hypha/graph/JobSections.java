@@ -144,11 +144,12 @@ final class JobSections {
 
     /// The entries of a mapping, including those that it merges from other mappings.
     private List<NodeTuple> entries(MappingNode mapping, String path) {
-        return entries(mapping, path, Set.of());
+        return entries(mapping, path, Set.of(), new HashSet<>());
     }
 
     /// @param takers the mappings that merge this one, and that it must not merge itself
-    private List<NodeTuple> entries(MappingNode mapping, String path, Set<Node> takers) {
+    /// @param taken the mappings that are merged already; to visit them again would take exponential time
+    private List<NodeTuple> entries(MappingNode mapping, String path, Set<Node> takers, Set<Node> taken) {
         Set<Node> above = new HashSet<>(takers);
         above.add(mapping);
         List<NodeTuple> own = new ArrayList<>();
@@ -166,7 +167,7 @@ final class JobSections {
         Set<String> known = new HashSet<>(own.stream().map(JobSections::name).toList());
         for (Node each : merged) {
             if (each instanceof MappingNode other && !above.contains(other)) {
-                for (NodeTuple entry : entries(other, path, above)) {
+                for (NodeTuple entry : taken.add(other) ? entries(other, path, above, taken) : List.<NodeTuple>of()) {
                     if (known.add(name(entry))) {
                         own.add(entry);
                     }

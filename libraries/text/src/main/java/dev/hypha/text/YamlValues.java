@@ -2,6 +2,7 @@ package dev.hypha.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.yaml.internal.YamlDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -46,19 +47,16 @@ public final class YamlValues {
     public static Optional<Map<String, Object>> read(
             String text, String label, int lengthMax, Consumer<String> problems) {
         try {
-            LoadSettings settings = LoadSettings.builder()
-                    .setLabel(label)
-                    .setMaxAliasesForCollections(Integer.MAX_VALUE)
-                    .build();
-            if (new Compose(settings).composeString(withoutTabs(text)).orElse(null) instanceof MappingNode root) {
+            LoadSettingsBuilder rules =
+                    LoadSettings.builder().setLabel(label).setMaxAliasesForCollections(Integer.MAX_VALUE);
+            if (YamlDocument.read(text, rules, problems).orElse(null) instanceof MappingNode root) {
                 return Optional.of(new YamlValues(lengthMax, problems).map(root, 0));
             }
             problems.accept("it must have keys and values, such as 'name: faster-checkout'");
         } catch (YamlEngineException e) {
-            problems.accept("it is no YAML or JSON (within { } and [ ], put ${...} in quotes): "
+            problems.accept("it is no YAML or JSON"
+                    + (text.contains("${") ? " (within { } and [ ], put ${...} in quotes): " : ": ")
                     + String.valueOf(e.getMessage()).replaceFirst("(?s)^(.{400}).+", "$1..."));
-        } catch (StackOverflowError e) {
-            problems.accept("it is nested too deeply");
         }
         return Optional.empty();
     }
@@ -76,11 +74,6 @@ public final class YamlValues {
         } catch (TextException e) {
             throw new CharacterCodingException();
         }
-    }
-
-    /// JSON may be indented with tabs, which YAML refuses.
-    private static String withoutTabs(String text) {
-        return text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
     }
 
     private Object value(Node node, int depth) {

@@ -1,5 +1,6 @@
 package dev.hypha.security.policy;
 
+import dev.hypha.yaml.internal.YamlDocument;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -35,7 +35,10 @@ final class YamlTree {
     Map<String, Entry> root(String text) {
         Optional<Node> root;
         try {
-            root = new Compose(LoadSettings.builder().setLabel(name).build()).composeString(text);
+            root = YamlDocument.read(
+                    text,
+                    LoadSettings.builder().setLabel(name),
+                    tag -> problems.add("HYP-AUTH-003 " + name + ", " + tag));
         } catch (YamlEngineException e) {
             problems.add("HYP-AUTH-003 " + name + " is not valid YAML: " + e.getMessage());
             return Map.of();

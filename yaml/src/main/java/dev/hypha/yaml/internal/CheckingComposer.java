@@ -1,0 +1,108 @@
+package dev.hypha.yaml.internal;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.comments.CommentLine;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/// Builds the tree of a text, limits its depth, and reports unknown tags. No reader looks at tags, so
+/// `selector: !spot` would otherwise be an empty selector.
+final class CheckingComposer extends Composer {
+    /// Far more than any reader has a meaning for, and far less than a thread's stack can take.
+    private static final int DEPTH_MAX = 200;
+
+    /// The tags of YAML itself that change nothing of what a reader sees.
+    private static final Set<String> KNOWN =
+            Set.of("str", "int", "float", "bool", "null", "timestamp", "map", "seq", "set", "omap", "merge");
+
+    private final Consumer<String> problems;
+    private final Consumer<String> warnings;
+    private int depth;
+
+    /// Whether this is below a key such as `x-notes`, which is read only as far as aliases refer to it.
+    private boolean isAside;
+
+    private int anchorsAbove;
+
+    CheckingComposer(String text, LoadSettings settings, Consumer<String> problems, Consumer<String> warnings) {
+        super(settings, new ParserImpl(settings, new StreamReader(settings, text)));
+        this.problems = problems;
+        this.warnings = warnings;
+    }
+
+    @Override
+    protected Node composeScalarNode(Optional<Anchor> anchor, List<CommentLine> comments) {
+        ScalarEvent scalar = (ScalarEvent) parser.peekEvent();
+        // Some libraries write a bare ! before texts in quotes.
+        scalar.getTag().ifPresent(tag -> check(tag, anchor, tag.equals("!") && !scalar.isPlain()));
+        return super.composeScalarNode(anchor, comments);
+    }
+
+    @Override
+    protected SequenceNode composeSequenceNode(Optional<Anchor> anchor) {
+        return nested(anchor, false, () -> super.composeSequenceNode(anchor));
+    }
+
+    /// Libraries write the name of a class as the tag of its keys and values.
+    @Override
+    protected Node composeMappingNode(Optional<Anchor> anchor) {
+        return nested(anchor, true, () -> super.composeMappingNode(anchor));
+    }
+
+    @Override
+    protected Node composeKeyNode(MappingNode mapping) {
+        isAside &= depth > 1;
+        Node key = super.composeKeyNode(mapping);
+        isAside |= depth == 1 && key instanceof ScalarNode name && name.getValue().startsWith("x-");
+        return key;
+    }
+
+    private <T> T nested(Optional<Anchor> anchor, boolean isTagHarmless, Supplier<T> content) {
+        if (depth == DEPTH_MAX) {
+            throw new YamlEngineException(line() + " is nested too deeply, by more than " + DEPTH_MAX + " levels");
+        }
+        ((CollectionStartEvent) parser.peekEvent()).getTag().ifPresent(tag -> check(tag, anchor, isTagHarmless));
+        int anchors = anchor.isPresent() ? 1 : 0;
+        depth++;
+        anchorsAbove += anchors;
+        T node = content.get();
+        anchorsAbove -= anchors;
+        depth--;
+        return node;
+    }
+
+    private void check(String tag, Optional<Anchor> anchor, boolean isHarmless) {
+        boolean isOfYaml = tag.startsWith(Tag.PREFIX);
+        String name = isOfYaml ? tag.substring(Tag.PREFIX.length()) : tag;
+        if (isOfYaml && KNOWN.contains(name)) {
+            return;
+        }
+        String found = line() + " has '" + (isOfYaml ? "!!" : "") + name + "', which YAML takes for a tag";
+        if (isHarmless || (isAside && anchorsAbove == 0 && anchor.isEmpty())) {
+            warnings.accept(found + "; it is ignored, so remove it");
+        } else {
+            problems.accept(found + " and not for a part of the value; put the whole value in quotes, as in \"!spot\"");
+        }
+    }
+
+    private String line() {
+        Event next = parser.peekEvent();
+        return "line " + next.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
+    }
+}
