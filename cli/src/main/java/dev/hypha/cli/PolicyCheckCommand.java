@@ -4,13 +4,15 @@ import dev.hypha.security.policy.Policy;
 import dev.hypha.security.policy.PolicyException;
 import dev.hypha.security.policy.PolicyFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// The `policy check` command: checks whether a node could use a policy.
 @Command(
         name = "check",
-        description = "Checks a policy and lists all errors in it.",
+        description = "Checks a policy and lists all errors and warnings in it.",
         footer = {"", "Exit code 0: the policy can be used; 1: it has errors; 2: wrong usage."})
 final class PolicyCheckCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The policy.")
@@ -23,11 +25,15 @@ final class PolicyCheckCommand extends Subcommand {
     @Override
     public Integer call() {
         try {
-            Policy policy = PolicyFile.read(file);
+            List<String> warnings = new ArrayList<>();
+            Policy policy = PolicyFile.read(file, warning -> {
+                warnings.add(warning);
+                err().println(warning);
+            });
             int rules = policy.rules().size();
             int nodes = policy.nodeLabels().size();
-            out().println(file + " is good: " + rules + (rules == 1 ? " rule" : " rules") + ", labels for " + nodes
-                    + (nodes == 1 ? " node" : " nodes"));
+            out().println(file + (warnings.isEmpty() ? " is good: " : " can be used, with the warnings above: ") + rules
+                    + (rules == 1 ? " rule" : " rules") + ", labels for " + nodes + (nodes == 1 ? " node" : " nodes"));
             return OK;
         } catch (PolicyException e) {
             err().println(e.getMessage());

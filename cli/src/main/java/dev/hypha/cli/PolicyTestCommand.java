@@ -98,7 +98,7 @@ final class PolicyTestCommand extends Subcommand {
 
     private Policy read() {
         try {
-            return PolicyFile.read(policy);
+            return PolicyFile.read(policy, err()::println);
         } catch (PolicyException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

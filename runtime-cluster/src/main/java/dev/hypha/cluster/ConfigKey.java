@@ -2,6 +2,7 @@ package dev.hypha.cluster;
 
 import dev.hypha.core.NodeOptions;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.spi.internal.Spelling;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -158,7 +159,7 @@ enum ConfigKey {
         int bestDistance = Integer.MAX_VALUE;
         for (ConfigKey key : values()) {
             String text = bare(key.text);
-            int distance = distance(bare(typed), text);
+            int distance = Spelling.distance(bare(typed), text);
             if (bare(typed).startsWith(text + "-")) {
                 distance = Math.min(distance, 2);
             }
@@ -173,21 +174,5 @@ enum ConfigKey {
     /// Normalises a text, because separators between words and letter case do not matter.
     private static String bare(String text) {
         return text.toLowerCase(Locale.ROOT).replaceAll("[._]", "-");
-    }
-
-    /// The Levenshtein distance: how many letters must be added, removed or replaced.
-    private static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        Arrays.setAll(row, i -> i);
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[to.length()];
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /// Defines who may do what on which node, and which restricted labels nodes have. A rule that denies access overrides
 /// all rules that allow it; access that no rule allows is denied. The order of the rules has no effect.
@@ -121,11 +122,27 @@ public record Policy(List<Rule> rules, Map<Identity, Map<String, String>> nodeLa
             return this;
         }
 
-        /// Creates the policy.
+        /// Creates the policy, and logs a warning for each part of a rule that may be a typing error.
         ///
         /// @return the policy
-        /// @throws IllegalArgumentException if two rules have the same name, or a label is not restricted
+        /// @throws IllegalArgumentException if two rules have the same name, or a label is not restricted; a
+        ///     [PolicyException] if a rule that denies has a pattern that matches nothing
         public Policy build() {
+            PolicyReview review = new PolicyReview(rules, nodeLabels);
+            List<String> problems = new ArrayList<>();
+            for (Rule rule : rules) {
+                for (PolicyReview.Finding each : review.of(rule)) {
+                    String text = "in the rule '" + rule.name() + "', a part of " + each.field() + " " + each.what();
+                    if (each.opensAccess()) {
+                        problems.add("HYP-AUTH-003 " + text);
+                    } else {
+                        LoggerFactory.getLogger(Policy.class).warn("{} {}", Flaw.WARNING, text);
+                    }
+                }
+            }
+            if (!problems.isEmpty()) {
+                throw new PolicyException(problems);
+            }
             return new Policy(rules, nodeLabels);
         }
     }

@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /// A policy in a YAML file. The file is watched: changes take effect without a restart.
@@ -38,19 +40,29 @@ public final class PolicyFile implements AutoCloseable {
         this.file = file;
         this.period = period;
         this.inForce = text(file);
-        this.authorizer = new PolicyAuthorizer(PolicyReader.read(name(file), inForce), mode);
+        this.authorizer = new PolicyAuthorizer(PolicyReader.read(name(file), inForce, LOG::warn), mode);
         this.thread = Thread.ofVirtual()
                 .name("hypha-policy")
                 .unstarted(ErrorGuard.restarting("the watch of the policy", this::follow));
     }
 
-    /// Reads a policy once.
+    /// Reads a policy once, and logs its warnings.
     ///
     /// @param file a YAML file
     /// @return the policy
     /// @throws PolicyException if it is not valid, with all problems (`HYP-AUTH-003`)
     public static Policy read(Path file) {
-        return PolicyReader.read(name(file), text(file));
+        return read(file, LOG::warn);
+    }
+
+    /// Reads a policy once.
+    ///
+    /// @param file a YAML file
+    /// @param warnings receives a line for each part of a rule that may be a typing error (`HYP-AUTH-008`)
+    /// @return the policy
+    /// @throws PolicyException if it is not valid, with all problems (`HYP-AUTH-003`)
+    public static Policy read(Path file, Consumer<String> warnings) {
+        return PolicyReader.read(name(file), text(file), warnings);
     }
 
     /// Reads a policy and watches the file until the returned object is closed.
@@ -117,7 +129,9 @@ public final class PolicyFile implements AutoCloseable {
             if (!text(file).equals(now)) {
                 return; // the file is still being written
             }
-            authorizer.replace(PolicyReader.read(name(file), now));
+            List<String> warnings = new ArrayList<>(); // a file with errors is read again and again
+            authorizer.replace(PolicyReader.read(name(file), now, warnings::add));
+            warnings.forEach(LOG::warn);
             inForce = now;
             since = Instant.now();
             lastProblem = "";

@@ -11,8 +11,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +29,18 @@ final class PolicyReader {
 
     private final YamlTree tree;
 
+    /// The valid rules, each with its fields.
+    private final Map<Rule, Map<String, YamlTree.Entry>> rules = new LinkedHashMap<>();
+
     private PolicyReader(YamlTree tree) {
         this.tree = tree;
     }
 
     /// @param name the name of the file, for messages
+    /// @param warnings receives the flaws that give nobody more rights
     /// @throws PolicyException with every problem
-    static Policy read(String name, String text) {
-        YamlTree tree = new YamlTree(name);
+    static Policy read(String name, String text, Consumer<String> warnings) {
+        YamlTree tree = new YamlTree(name, warnings);
         Policy policy = new PolicyReader(tree).read(tree.root(text));
         tree.check();
         return policy;
@@ -42,26 +48,37 @@ final class PolicyReader {
 
     private Policy read(Map<String, YamlTree.Entry> root) {
         tree.refuseOthers(root, Set.of(RULES, NODES));
-        List<Rule> rules = new ArrayList<>();
         Map<Identity, Map<String, String>> nodes = new LinkedHashMap<>();
         YamlTree.@Nullable Entry rulesEntry = root.get(RULES);
         if (rulesEntry != null) {
-            readRules(rulesEntry, rules);
+            readRules(rulesEntry);
         }
         YamlTree.@Nullable Entry nodesEntry = root.get(NODES);
         if (nodesEntry != null) {
             tree.mapping(nodesEntry).forEach((identity, labels) -> readNode(identity, labels, nodes));
         }
-        return tree.isGood() ? new Policy(rules, nodes) : Policy.NOTHING;
+        List<Rule> valid = List.copyOf(rules.keySet());
+        PolicyReview review = new PolicyReview(valid, nodes);
+        rules.forEach((rule, fields) -> review.of(rule).forEach(finding -> report(finding, fields)));
+        return tree.isGood() ? new Policy(valid, nodes) : Policy.NOTHING;
     }
 
-    private void readRules(YamlTree.Entry entry, List<Rule> rules) {
+    private void report(PolicyReview.Finding finding, Map<String, YamlTree.Entry> fields) {
+        YamlTree.Entry field = Objects.requireNonNull(fields.get(finding.field()));
+        YamlTree.Entry place = field.isList() ? tree.sequence(field, "a list").get(finding.index()) : field;
+        if (finding.opensAccess()) {
+            tree.problem(place, finding.what());
+        } else {
+            tree.warning(place, finding.what());
+        }
+    }
+
+    private void readRules(YamlTree.Entry entry) {
         Map<String, String> places = new HashMap<>();
         for (YamlTree.Entry each : tree.sequence(entry, "a list of rules, each with name, effect and principals")) {
             Map<String, YamlTree.Entry> fields = tree.mapping(each);
             tree.refuseOthers(fields, RULE_KEYS);
-            Optional<Rule> rule = rule(each, fields);
-            rule.ifPresent(rules::add);
+            rule(each, fields).ifPresent(rule -> rules.put(rule, fields));
             YamlTree.@Nullable Entry name = fields.get("name");
             if (name != null) {
                 tree.text(name).ifPresent(text -> {
@@ -117,7 +134,11 @@ final class PolicyReader {
 
     private <T> List<T> list(YamlTree.Entry field, String allowed, Function<String, T> parser) {
         List<T> values = new ArrayList<>();
-        for (YamlTree.Entry each : tree.sequence(field, "a list, in which each entry is " + allowed)) {
+        List<YamlTree.Entry> entries = tree.sequence(field, "a list, in which each entry is " + allowed);
+        if (entries.isEmpty() && field.isList()) {
+            tree.problem(field, "is empty, so the rule applies to nothing; add " + allowed + ", or remove the rule");
+        }
+        for (YamlTree.Entry each : entries) {
             tree.text(each).ifPresent(text -> {
                 try {
                     values.add(parser.apply(text));

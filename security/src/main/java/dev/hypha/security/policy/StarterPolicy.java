@@ -10,7 +10,7 @@ public final class StarterPolicy {
     /// @param cluster the cluster's name, as in the certificates
     /// @return the same policy as in [#text]
     public static Policy of(String cluster) {
-        return PolicyReader.read("starter", text(cluster));
+        return PolicyReader.read("starter", text(cluster), _ -> {});
     }
 
     /// The policy as a file with comments.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -19,10 +20,12 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /// and no types are guessed. Problems are collected, and an empty value is used in place of a wrong one.
 final class YamlTree {
     private final String name;
+    private final Consumer<String> warnings;
     private final List<String> problems = new ArrayList<>();
 
-    YamlTree(String name) {
+    YamlTree(String name, Consumer<String> warnings) {
         this.name = name;
+        this.warnings = warnings;
     }
 
     /// A value and its position.
@@ -30,7 +33,11 @@ final class YamlTree {
     /// @param path such as `rules[2].effect`
     /// @param place such as `policy.yaml, line 7: 'rules[2].effect'`
     /// @param node the value
-    record Entry(String path, String place, Node node) {}
+    record Entry(String path, String place, Node node) {
+        boolean isList() {
+            return node instanceof SequenceNode;
+        }
+    }
 
     Map<String, Entry> root(String text) {
         Optional<Node> root;
@@ -116,6 +123,10 @@ final class YamlTree {
 
     void problem(Entry entry, String what) {
         problems.add("HYP-AUTH-003 " + entry.place + " " + what);
+    }
+
+    void warning(Entry entry, String what) {
+        warnings.accept(Flaw.WARNING + " " + entry.place + " " + what);
     }
 
     int problems() {

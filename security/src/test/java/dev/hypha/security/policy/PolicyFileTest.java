@@ -168,7 +168,7 @@ class PolicyFileTest {
                 damaged.setCharAt(random.nextInt(damaged.length()), letters.charAt(random.nextInt(letters.length())));
             }
             try {
-                var _ = PolicyReader.read("damaged", damaged.toString());
+                var _ = PolicyReader.read("damaged", damaged.toString(), _ -> {});
             } catch (PolicyException e) {
                 refused++;
                 assertTrue(
