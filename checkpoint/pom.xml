@@ -16,6 +16,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>runtime-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -1,6 +1,7 @@
 package dev.hypha.checkpoint;
 
 import dev.hypha.checkpoint.CheckpointException.Kind;
+import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.checkpoint.spi.StoreOptions;
 import java.nio.file.Path;
@@ -34,6 +35,9 @@ public final class CheckpointStores {
                     "the checkpoint store '" + name + "' has no options " + unknown + "; it has "
                             + new TreeSet<>(provider.options()));
         }
+        StorePaths.problems(name, options).forEach((option, problem) -> {
+            throw new StoreOptions(name, options).wrong(option, problem);
+        });
         return provider.open(options);
     }
 
@@ -45,7 +49,7 @@ public final class CheckpointStores {
     public static CheckpointStoreProvider provider(String name) {
         Map<String, CheckpointStoreProvider> providers = new TreeMap<>();
         // First with Hypha's own class loader, because the context class loader of a pool's thread may not find the
-        // program. The other modules use Services of runtime-api for this, on which this module does not depend.
+        // program.
         ServiceLoader.load(CheckpointStoreProvider.class, CheckpointStoreProvider.class.getClassLoader())
                 .forEach(each -> providers.put(each.name(), each));
         ServiceLoader.load(CheckpointStoreProvider.class).forEach(each -> providers.put(each.name(), each));

@@ -1,7 +1,10 @@
 package dev.hypha.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CheckpointStoresTest {
@@ -15,5 +18,13 @@ class CheckpointStoresTest {
         } finally {
             thread.setContextClassLoader(before);
         }
+    }
+
+    @Test
+    void aPathThatOnlyAShellWouldExpandIsRefused() {
+        String message = assertThrows(
+                        CheckpointException.class, () -> CheckpointStores.open("file", Map.of("path", "~/checkpoints")))
+                .getMessage();
+        assertTrue(message.contains("the option path") && message.contains("'~/checkpoints'"), message);
     }
 }

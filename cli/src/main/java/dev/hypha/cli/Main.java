@@ -5,7 +5,9 @@ import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobWish;
 import dev.hypha.rollout.RolloutException;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.StreamException;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -60,6 +62,7 @@ public final class Main {
                                 .add("token", _ -> new ConsoleTokenCommand(surroundings))
                                 .belowRunnable(new CommandLine(new ConsoleCommand(surroundings))))
                 .below(new CommandLine(new Hypha()))
+                .registerConverter(Path.class, text -> path(text, surroundings))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAllowSubcommandsAsOptionParameters(true) // a cluster may have the name of a command
                 .setUsageHelpAutoWidth(true);
@@ -175,6 +178,15 @@ public final class Main {
             description =
                     "Writes, checks and tests policies, which say who may do what on" + " the nodes of a cluster.")
     private static final class PolicyGroup extends Help {}
+
+    /// No shell expands `--dir=~/ca`, or the arguments in the files of containers and services.
+    private static Path path(String text, Surroundings surroundings) {
+        try {
+            return TypedPath.expand(text, surroundings.environment());
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.TypeConversionException("'" + text + "': " + e.getMessage());
+        }
+    }
 
     private static CommandLine wish(Surroundings surroundings, JobWish wish) {
         CommandLine made = new CommandLine(

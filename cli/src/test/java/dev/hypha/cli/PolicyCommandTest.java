@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,5 +129,27 @@ class PolicyCommandTest {
         Files.writeString(file, out.toString());
         assertEquals(0, run("check", file.toString()), err::toString);
         assertEquals(0, test("--as", "spiffe://shop/client/operator", "--function", "dev.hypha.cluster.drain"));
+    }
+
+    @Test
+    void warningsAreShownAndAreNoErrors() throws IOException {
+        Files.writeString(file, Files.readString(file).replace("shop.*", "shop.Orders"));
+        assertEquals(0, run("check", file.toString()));
+        assertTrue(err.toString().startsWith("HYP-AUTH-008 policy.yaml, line 5"), err::toString);
+        assertTrue(out.toString().contains("with the warnings above"), out::toString);
+    }
+
+    @Test
+    void pathsInFlagsAreExpanded() {
+        Surroundings real = Surroundings.ofThisProcess();
+        Surroundings atHome = new Surroundings(
+                real.clock(), real.random(), real.prompt(), real.folder(), Map.of("HOME", folder.toString()));
+        assertEquals(
+                0,
+                Main.commandLine(atHome)
+                        .setOut(new PrintWriter(out))
+                        .execute("policy", "test", "--policy=~/policy.yaml", "--as=spiffe://shop/client/web", CALL));
+        assertEquals(2, run("check", "$UNSET/policy.yaml"));
+        assertTrue(err.toString().contains("variable UNSET is not set"), err::toString);
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.discovery;
 
 import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TypedPath;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -172,7 +173,9 @@ public final class DiscoverySpec {
                 ConsulDiscovery.at(URI.create(target.substring(0, slash)), target.substring(slash + 1));
         builder.timeToLive(options.duration("ttl", "15s"));
         options.take("datacenter").ifPresent(builder::datacenter);
-        options.take("token-file").ifPresent(file -> builder.token(() -> token(Path.of(file))));
+        options.take("token-file")
+                .map(text -> TypedPath.expand(text, System.getenv()))
+                .ifPresent(file -> builder.token(() -> token(file)));
         return builder::build;
     }
 
@@ -191,7 +194,7 @@ public final class DiscoverySpec {
         if (target.isEmpty()) {
             throw new IllegalArgumentException("the path is missing, as in file:/etc/hypha/nodes");
         }
-        Path path = Path.of(target.startsWith("//") ? target.substring(2) : target);
+        Path path = TypedPath.expand(target.startsWith("//") ? target.substring(2) : target, System.getenv());
         FileDiscovery first = FileDiscovery.of(path, options.duration("interval", "5s"));
         return first::again;
     }

@@ -295,6 +295,7 @@ public record ClusterConfig(
 
     /// @param keys the keys whose variables are read
     static void readEnvironment(Map<String, String> environment, Settings settings, ConfigKey... keys) {
+        settings.useVariables(environment);
         for (ConfigKey key : keys) {
             String value = Typed.clean(environment.getOrDefault(key.variable(), ""));
             if (!value.isEmpty()) {

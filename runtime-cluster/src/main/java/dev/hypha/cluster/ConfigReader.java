@@ -2,6 +2,7 @@ package dev.hypha.cluster;
 
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
+import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.cluster.ClusterConfig.Authorization;
 import dev.hypha.cluster.ClusterConfig.Checkpoints;
 import dev.hypha.cluster.ClusterConfig.Fencing;
@@ -17,7 +18,6 @@ import dev.hypha.discovery.DiscoverySpecException;
 import dev.hypha.local.LocalTransport;
 import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.transport.Endpoint;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,7 +154,7 @@ final class ConfigReader {
             settings.problem("004", mode.place(), "needs a policy; add security.policy");
         }
         return new Authorization(
-                optional(ConfigKey.SECURITY_POLICY, "the path of a file", Path::of),
+                optional(ConfigKey.SECURITY_POLICY, "the path of a file", settings::path),
                 oneOf(ConfigKey.SECURITY_POLICY_MODE, PolicyAuthorizer.Mode.class));
     }
 
@@ -218,8 +218,12 @@ final class ConfigReader {
                 if (settings.get(ConfigKey.CHECKPOINT_STORE) == null) {
                     settings.problem("004", setting.place(), "needs checkpoint.store, which is not set");
                 }
-                options.put(
-                        key.checkpointOption().orElseThrow(), setting.single().strip());
+                String option = key.checkpointOption().orElseThrow();
+                if (StorePaths.isPath(store.orElse(""), option)) {
+                    optional(key, "a path", settings::path).ifPresent(path -> options.put(option, path.toString()));
+                } else {
+                    options.put(option, setting.single().strip());
+                }
             }
         }
         return new Checkpoints(store, options);

@@ -17,7 +17,6 @@ import static dev.hypha.cluster.ConfigKey.COORDINATION_SNAPSHOT_BYTES;
 
 import dev.hypha.NodeId;
 import dev.hypha.transport.Endpoint;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -115,7 +114,7 @@ final class CoordinationReader {
         if (!has(COORDINATION_FOLDER)) {
             refuse(COORDINATION_ALGORITHM, "needs coordination.folder, a folder of this node that survives restarts");
         }
-        reader.optional(COORDINATION_FOLDER, "the path of a folder", Path::of)
+        reader.optional(COORDINATION_FOLDER, "the path of a folder", settings::path)
                 .ifPresent(folder -> put(COORDINATION_FOLDER, folder));
         for (ConfigKey key : List.of(COORDINATION_LISTEN, COORDINATION_ADVERTISE)) {
             reader.optional(key, "tcp://host:port", CoordinationReader::tcp).ifPresent(endpoint -> put(key, endpoint));

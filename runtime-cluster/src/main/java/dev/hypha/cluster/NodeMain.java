@@ -1,5 +1,7 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.TypedPath;
+import java.nio.file.Path;
 import picocli.CommandLine;
 
 /// Runs a worker for the functions on its class path, as `hypha node` does.
@@ -10,6 +12,8 @@ public final class NodeMain {
     ///
     /// @param arguments see `--help`
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new NodeCommand(System.getenv())).execute(arguments));
+        System.exit(new CommandLine(new NodeCommand(System.getenv()))
+                .registerConverter(Path.class, text -> TypedPath.expand(text, System.getenv()))
+                .execute(arguments));
     }
 }

@@ -1,6 +1,5 @@
 package dev.hypha.cluster;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,7 +40,7 @@ final class RolloutReader {
         values.put(
                 ConfigKey.ROLLOUT_ALLOW.text(),
                 String.join(",", reader.list(ConfigKey.ROLLOUT_ALLOW, "patterns", text -> text)));
-        reader.optional(ConfigKey.ROLLOUT_TOKEN_FILE, "the path of a file", Path::of)
+        reader.optional(ConfigKey.ROLLOUT_TOKEN_FILE, "the path of a file", settings::path)
                 .ifPresent(file -> values.put(ConfigKey.ROLLOUT_TOKEN_FILE.text(), file.toString()));
         named.forEach((name, setting) -> values.put(ConfigKey.ROLLOUT_SETTINGS.text() + "." + name, setting.single()));
         return values;

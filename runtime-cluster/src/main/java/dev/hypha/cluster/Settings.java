@@ -1,5 +1,7 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.TypedPath;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Settings {
     private final Map<String, Setting> byPath = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
+    private Map<String, String> variables = System.getenv();
 
     /// The values that one source has for one key.
     ///
@@ -88,6 +91,22 @@ final class Settings {
         Map<String, Setting> named = new LinkedHashMap<>();
         byPath.forEach((path, setting) -> key.nameIn(path).ifPresent(name -> named.put(name, setting)));
         return named;
+    }
+
+    /// Sets the environment variables for paths, in place of those of the process.
+    void useVariables(Map<String, String> environment) {
+        variables = environment;
+    }
+
+    /// Reads a path of this machine.
+    ///
+    /// @throws IllegalArgumentException if it cannot be expanded, with the reason as its cause
+    Path path(String text) {
+        try {
+            return TypedPath.expand(text, variables);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("not a path", e);
+        }
     }
 
     void problem(String number, String place, String what) {

@@ -39,9 +39,10 @@ final class TlsReader {
     }
 
     private Optional<Enrolment> enrolment() {
-        Optional<Path> directory = values.optional(ConfigKey.SECURITY_DIRECTORY, "the path of a folder", Path::of);
+        Optional<Path> directory =
+                values.optional(ConfigKey.SECURITY_DIRECTORY, "the path of a folder", settings::path);
         Optional<JoinToken> token = token();
-        Optional<Path> tokenFile = values.optional(ConfigKey.JOIN_TOKEN_FILE, "the path of a file", Path::of);
+        Optional<Path> tokenFile = values.optional(ConfigKey.JOIN_TOKEN_FILE, "the path of a file", settings::path);
         Optional<String> server = values.optional(ConfigKey.JOIN_SERVER, "host:port", TlsReader::server);
         boolean renewing = values.flag(ConfigKey.RENEW);
         if (directory.isEmpty()) {
@@ -118,6 +119,6 @@ final class TlsReader {
     }
 
     private Optional<Path> file(ConfigKey key) {
-        return values.optional(key, "the path of a PEM file", Path::of);
+        return values.optional(key, "the path of a PEM file", settings::path);
     }
 }

@@ -228,4 +228,53 @@ class TypedConfigTest {
         assertTrue(problem("a.yaml", "<<: {mode: local}\n").contains("line 1: '<<' merges another part"));
         assertTrue(problem("a.yaml", "labels: &a\n  b: *a\n").contains("is nested deeper than any key"));
     }
+
+    @Test
+    void pathsAreExpandedWithTheVariablesOfTheNode() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), """
+                checkpoint: {store: file, path: ~/checkpoints}
+                security:
+                  directory: ${SECRETS}/node
+                """);
+        ClusterConfig config = variables(
+                file, Map.of("HOME", "/home/ann", "SECRETS", "/run", "HYPHA_SECURITY_POLICY", "~/policy.yaml"));
+        assertEquals("/home/ann/checkpoints", config.checkpoints().options().get("path"));
+        assertEquals(
+                Path.of("/home/ann/policy.yaml"),
+                config.authorization().policy().orElseThrow());
+        assertEquals(
+                Path.of("/run/node/key.pem"), config.tls().orElseThrow().files().key());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "checkpoint: {store: redis, password-file: $UNSET/a}",
+                "checkpoint: {store: redis, trust-file: $UNSET/a}",
+                "coordination: {algorithm: raft, expect: 1, folder: $UNSET/a}",
+                "{checkpoint.store: file, rollout: {drive: true, token-file: $UNSET/a}}",
+                "security: {directory: a, join: {token-file: $UNSET/a}}",
+                "security: {certificate: a, key: $UNSET/a, trust: a}",
+                "discovery: 'file:$UNSET/a'",
+                "discovery: 'consul:http://127.0.0.1:1/a?token-file=$UNSET/a'"
+            })
+    void aVariableThatIsNotSetIsNamed(String text) {
+        String message = problem("a.yaml", text);
+        assertTrue(message.contains("variable UNSET is not set"), message);
+    }
+
+    @Test
+    void thePathOfAnotherStoreIsLeftAlone() throws IOException {
+        ClusterConfig config = load("a.yaml", "checkpoint: {store: s3, path: 's3://a//b'}", StandardCharsets.UTF_8);
+        assertEquals("s3://a//b", config.checkpoints().options().get("path"));
+    }
+
+    @Test
+    void theRulesOfAllYamlFilesHold() throws IOException {
+        String text = "cluster:\tshop\t# " + "\uD83D\uDE80 ".repeat(2000);
+        assertEquals(
+                "shop", load("a.yaml", text, StandardCharsets.UTF_8).identity().cluster());
+        assertTrue(problem("a.yaml", "cluster: !env NAME").startsWith("HYP-CONF-002 a.yaml, line 1 has '!env'"));
+        assertTrue(problem("a.yaml", "peers: " + "[".repeat(20_000)).contains("nested too deeply"));
+    }
 }

@@ -12,6 +12,11 @@ final class GrantedAccess extends EngineAccess {
     }
 
     @Override
+    public JobSpec storedJob(String json) {
+        return JobFile.parse("the stored job", json);
+    }
+
+    @Override
     public GraphProgram program(JobSpec spec) {
         return spec.openProgram();
     }

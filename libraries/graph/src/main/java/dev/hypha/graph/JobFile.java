@@ -59,7 +59,7 @@ public final class JobFile {
     /// @throws GraphException if it cannot be read, or does not describe a job
     public static JobSpec read(Path file) {
         try (Reader in = new YamlUnicodeReader(new ByteArrayInputStream(Files.readAllBytes(file)))) {
-            return parse(file.toString(), in.readAllAsString());
+            return JobPaths.checked(parse(file.toString(), in.readAllAsString()));
         } catch (CharacterCodingException e) {
             throw new GraphException(
                     Kind.SPECIFICATION, "the job file " + file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
@@ -74,10 +74,11 @@ public final class JobFile {
     /// @return the job
     /// @throws GraphException if it does not describe a job
     public static JobSpec parse(String text) {
-        return parse("the job", text);
+        return JobPaths.checked(parse("the job", text));
     }
 
-    private static JobSpec parse(String label, String text) {
+    /// Parses a job whatever its paths are.
+    static JobSpec parse(String label, String text) {
         Problems problems = new Problems();
         Optional<Node> root;
         try {

@@ -278,4 +278,44 @@ class JobFileTest {
         assertTrue(refusal.getMessage().contains("job.yaml"), refusal::getMessage);
         assertTrue(refusal.getMessage().contains("UTF-8"), refusal::getMessage);
     }
+
+    private static void assertRefusedWith(String text, String... parts) {
+        String message =
+                assertThrows(GraphException.class, () -> JobFile.parse(text)).getMessage();
+        for (String part : parts) {
+            assertTrue(message.startsWith("HYP-GRAPH-002 ") && message.contains(part), message);
+        }
+    }
+
+    @Test
+    void theRulesOfAllYamlFilesHold() {
+        JobSpec ranks = JobFile.parse(RANKS);
+        assertEquals(ranks, JobFile.parse(JobFile.json(ranks).replace(",\"", ",\n\t\t\"")));
+        assertEquals(ranks, JobFile.parse("# " + "\uD83D\uDE80 ".repeat(2000) + "\n" + RANKS));
+        assertRefusedWith(RANKS.replace("\"zone in (a, b)\"", "! spot"), "line 7 ", "quotes");
+        assertRefusedWith("// ranks\n" + JobFile.json(ranks), "line 1 has a comment");
+        assertRefusedWith("name: " + "[".repeat(20_000) + "]".repeat(20_000), "nested too deeply");
+    }
+
+    @Test
+    void aMappingThatIsMergedManyTimesIsVisitedOnce() {
+        StringBuilder text = new StringBuilder("x-0: &a0 {workers: 2}\n");
+        for (int i = 1; i <= 16; i++) {
+            text.append("x-%d: &a%d {<<: [*a%d, *a%3$d, *a%3$d]}\n".formatted(i, i, i - 1));
+        }
+        text.append("name: a\nsource: rmat\nalgorithm: wcc\nexecution: *a16\n");
+        assertEquals(2, JobFile.parse(text.toString()).execution().workers());
+    }
+
+    @Test
+    void pathsThatOnlyAShellWouldExpandAreRefused() {
+        assertRefusedWith("""
+                name: ranks
+                source: {type: edges, path: ~/e, vertices: $DATA/v}
+                algorithm: wcc
+                sink: {type: files, path: "${OUT}/ranks"}
+                state: {type: rocksdb, path: ~/state}
+                checkpoint: {every: 4, store: file, path: "s3://bucket"}
+                """, "source.path ", "source.vertices ", "sink.path ", "state.path ", "checkpoint.path ");
+    }
 }

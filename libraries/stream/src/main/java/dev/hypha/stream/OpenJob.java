@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 /// The job of a spec on this node, and its store while it is in use.
 final class OpenJob implements Supplier<Job>, AutoCloseable {
     final SpecReader spec;
+
+    /// Empty while a job is only checked.
     private final Optional<DistributedRuntime> runtime;
+
     private Optional<CheckpointStore> store = Optional.empty();
 
     OpenJob(StreamSpec spec, String submission, Optional<DistributedRuntime> runtime) {
@@ -30,7 +33,7 @@ final class OpenJob implements Supplier<Job>, AutoCloseable {
     /// Checks the job, and opens its store.
     @Override
     public Job get() {
-        SpecReader.Parts parts = spec.parts();
+        SpecReader.Parts parts = spec.parts(runtime.isPresent());
         return new Job(
                 spec.name, parts.plan(), spec.delivery, store(), spec.interval, parts.state(), runtime, spec.resume);
     }

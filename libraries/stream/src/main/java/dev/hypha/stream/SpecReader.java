@@ -2,9 +2,11 @@ package dev.hypha.stream;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.spi.internal.Services;
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.internal.cluster.Staffing;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.operator.Partitions;
@@ -99,6 +101,7 @@ final class SpecReader {
                 .filter(key -> checkpoint.value(key).isPresent()
                         || provider.requiredOptions().contains(key))
                 .collect(Collectors.toMap(key -> key, checkpoint::text));
+        StorePaths.problems(provider.name(), options).forEach(checkpoint::problem);
         checkpoint.refuseUnknown();
         return new StoreSettings(provider.name(), options);
     }
@@ -107,7 +110,11 @@ final class SpecReader {
     record Parts(Plan plan, StateStore.Factory state) {}
 
     /// Creates the parts, and checks the whole job.
-    Parts parts() {
+    ///
+    /// @param isSubmitted whether the job was accepted before. An earlier release may have done so with paths that
+    are
+    ///     refused today, and the job must go on
+    Parts parts(boolean isSubmitted) {
         Optional<Plan> plan = create(
                         "program", top.value("program").orElse(Map.of()), "name", StreamExtension::programs)
                 .flatMap(program -> attempt("program", () -> Programs.plan(program)));
@@ -119,6 +126,7 @@ final class SpecReader {
                         .ifPresent(sink -> plan.ifPresent(it -> it.sinks().put(output, sink))));
         Optional<StateStore.Factory> state =
                 create("state", top.value("state").orElse("memory"), "type", StreamExtension::stores);
+        problems.removeIf(problem -> isSubmitted && problem.contains(TypedPath.CODE));
         if (!problems.isEmpty()) {
             throw Plan.mistake(String.join("; ", problems));
         }

@@ -3,6 +3,7 @@ package dev.hypha.stream;
 import static dev.hypha.stream.Bags.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -74,5 +75,34 @@ class StreamSpecTest {
                 assertEquals(StreamException.Kind.PROGRAM, e.kind(), text);
             }
         }
+    }
+
+    @Test
+    void aSelectorThatYamlTakesForATagIsRefused() {
+        String text = "program: count\nexecution:\n  selector:\t!spot\n";
+        assertTrue(StreamSpec.isStream(text));
+        assertContains("line 3 has '!spot'", assertThrows(StreamException.class, () -> StreamSpec.parse(text)));
+    }
+
+    @Test
+    void aTabWithinAValueStays() {
+        assertEquals(
+                "{\"a\":\"x\\ty\"}",
+                StreamSpec.parse("{\n\t\t\"a\":\t\"x\ty\"}").json());
+    }
+
+    @Test
+    void pathsThatOnlyAShellWouldExpandAreRefusedUnlessTheJobRunsAlready() {
+        StreamSpec spec = StreamSpec.parse("""
+                name: counts
+                program: count
+                sources: {in: {type: json-lines, path: $DATA/*.json}}
+                sinks: {out: {type: files, path: "${OUT}/counts"}}
+                checkpoint: {store: file, path: ~/checkpoints}
+                """);
+        StreamException refusal = assertThrows(StreamException.class, spec::dryRun);
+        Stream.of("sources.in.path must", "sinks.out.path must", "checkpoint.path must")
+                .forEach(part -> assertContains(part, refusal));
+        assertEquals(1, new SpecReader(spec, "").parts(true).plan().sinks().size());
     }
 }

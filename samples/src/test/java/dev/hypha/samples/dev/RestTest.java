@@ -173,6 +173,9 @@ class RestTest {
         assertTrue(curl.expect(400, "POST", "/jobs", "--data-binary", file.replace("scale", "skale"))
                 .toString()
                 .contains("skale"));
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
         String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
         String job = "/jobs/" + curl.post("/jobs", keyed).get("id").asText();
         assertEquals(job, "/jobs/" + curl.post("/jobs", keyed).get("id").asText());
@@ -207,6 +210,9 @@ class RestTest {
         assertEquals(
                 "stream",
                 curl.post("/job-kind", "--data-binary", file).get("kind").asText());
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
         String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
         String job = "/streams/" + curl.post("/streams", keyed).get("id").asText();
         assertEquals(job, "/streams/" + curl.post("/streams", keyed).get("id").asText());
@@ -249,6 +255,9 @@ class RestTest {
         assertTrue(curl.expect(400, "POST", "/plans", "--data-binary", file.replace("${folder}", "/elsewhere"))
                 .toString()
                 .contains("rollout.allow"));
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
         String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
         String plan = "/plans/" + curl.post("/plans", keyed).get("id").asText();
         assertEquals(plan, "/plans/" + curl.post("/plans", keyed).get("id").asText());

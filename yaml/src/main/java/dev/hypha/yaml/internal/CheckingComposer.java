@@ -69,8 +69,19 @@ final class CheckingComposer extends Composer {
     protected Node composeKeyNode(MappingNode mapping) {
         isAside &= depth > 1;
         Node key = super.composeKeyNode(mapping);
-        isAside |= depth == 1 && key instanceof ScalarNode name && name.getValue().startsWith("x-");
+        isAside |=
+                depth == 1 && key instanceof ScalarNode name && name.getValue().startsWith("x-");
         return key;
+    }
+
+    /// The library follows `!!merge` for ever if a mapping merges one that it is a part of.
+    @Override
+    protected MappingNode asMappingNode(Node node) {
+        MappingNode merged = super.asMappingNode(node);
+        if (merged.hasMergeTag()) {
+            throw new YamlEngineException(line() + " merges keys and values into themselves");
+        }
+        return merged;
     }
 
     private <T> T nested(Optional<Anchor> anchor, boolean isTagHarmless, Supplier<T> content) {

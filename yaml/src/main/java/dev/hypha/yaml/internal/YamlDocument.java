@@ -103,9 +103,8 @@ public final class YamlDocument {
 
     private static YamlEngineException explain(YamlEngineException failure, String text) {
         if (failure instanceof ReaderException special) {
-            return new YamlEngineException(
-                    "line %d has the character U+%04X, which YAML does not allow; remove it"
-                            .formatted(lineAt(text, text.indexOf(special.getCodePoint())), special.getCodePoint()));
+            return new YamlEngineException("line %d has the character U+%04X, which YAML does not allow; remove it"
+                    .formatted(lineAt(text, text.indexOf(special.getCodePoint())), special.getCodePoint()));
         }
         if (failure instanceof MarkedYamlEngineException marked
                 && (marked.getContext() + " " + marked.getProblem())

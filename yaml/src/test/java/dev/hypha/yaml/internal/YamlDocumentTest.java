@@ -87,7 +87,7 @@ class YamlDocumentTest {
     @ValueSource(
             strings = {
                 "b: !spot",
-                "b: !spot, gpu",
+                "b: !spot gpu",
                 "b: ! spot",
                 "b: !env HOME",
                 "b: !not [x]",
@@ -112,7 +112,7 @@ class YamlDocumentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a: {b: !spot}", "a: [*]", "a: [*.pay]"})
+    @ValueSource(strings = {"a: {b: !spot}", "a: !spot, gpu", "a: [*]", "a: [*.pay]"})
     void signsOfYamlAtTheStartOfAValueNeedQuotes(String text) {
         assertRefused(text, "in quotes", "line 1");
     }

@@ -1,6 +1,7 @@
 package dev.hypha.stream.jdbc;
 
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
@@ -19,9 +20,11 @@ public final class PostgresExtension implements StreamExtension {
     }
 
     private static Sink<?> sink(Options options) {
+        String passwordFile = options.text(StoreOptions.PASSWORD_FILE, "");
+        TypedPath.problem(passwordFile).ifPresent(problem -> options.problem(StoreOptions.PASSWORD_FILE, problem));
         PostgresDatabase database = PostgresDatabase.at(options.text("url"))
                 .username(options.text("username", ""))
-                .passwordFile(Path.of(options.text(StoreOptions.PASSWORD_FILE, "")))
+                .passwordFile(Path.of(passwordFile))
                 .passwordVariable(options.text(StoreOptions.PASSWORD_VARIABLE, ""))
                 .timeout(options.duration("timeout", PostgresDatabase.TIMEOUT));
         PostgresSink<?> sink = PostgresSink.into(database, options.text("table"))

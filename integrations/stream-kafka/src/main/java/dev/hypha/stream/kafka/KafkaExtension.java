@@ -1,5 +1,6 @@
 package dev.hypha.stream.kafka;
 
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
@@ -54,6 +55,8 @@ public final class KafkaExtension implements StreamExtension {
             cluster = cluster.property(property.getKey(), property.getValue());
         }
         for (var secret : texts(options, "secret-files").entrySet()) {
+            TypedPath.problem(secret.getValue())
+                    .ifPresent(problem -> options.problem("secret-files." + secret.getKey(), problem));
             cluster = cluster.secretFile(secret.getKey(), Path.of(secret.getValue()));
         }
         for (var secret : texts(options, "secret-variables").entrySet()) {

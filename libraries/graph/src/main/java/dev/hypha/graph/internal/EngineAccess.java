@@ -50,6 +50,9 @@ public abstract class EngineAccess {
         granted = access;
     }
 
+    /// Reads a job that was accepted before, perhaps by an earlier release.
+    public abstract JobSpec storedJob(String json);
+
     /// Opens the graph of a job.
     public abstract GraphSource source(JobSpec spec);
 

@@ -1,5 +1,6 @@
 package dev.hypha.stream.rocksdb;
 
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.StateStore;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
@@ -14,8 +15,10 @@ public final class RocksExtension implements StreamExtension {
 
     @Override
     public Map<String, Function<Options, StateStore.Factory>> stores() {
-        return Map.of(
-                "rocksdb",
-                options -> RocksState.in(Path.of(options.text("path", System.getProperty("java.io.tmpdir")))));
+        return Map.of("rocksdb", options -> {
+            String path = options.text("path", System.getProperty("java.io.tmpdir"));
+            TypedPath.problem(path).ifPresent(problem -> options.problem("path", problem));
+            return RocksState.in(Path.of(path));
+        });
     }
 }

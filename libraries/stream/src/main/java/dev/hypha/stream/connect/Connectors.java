@@ -1,5 +1,6 @@
 package dev.hypha.stream.connect;
 
+import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
@@ -44,7 +45,7 @@ public final class Connectors implements StreamExtension {
     }
 
     private static Source<?> fileSource(Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
-        String path = path(options);
+        String path = options.text("path");
         String pattern = options.text("pattern", "");
         int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
         if (path.indexOf('*') >= name && pattern.isEmpty()) {
@@ -62,13 +63,16 @@ public final class Connectors implements StreamExtension {
                 options.problem(key, String.valueOf(e.getMessage()));
             }
         }
+        checkPath(options, path);
         FileSource<?> all = in.apply(Path.of(path)).format(text);
         FileSource<?> source = pattern.isEmpty() ? all : all.matching(pattern);
         return options.flag("follow", true) ? source : source.once();
     }
 
     private static Sink<?> fileSink(Options options) {
-        FileSink<?> sink = FileSink.into(Path.of(path(options)));
+        String path = options.text("path");
+        checkPath(options, path);
+        FileSink<?> sink = FileSink.into(Path.of(path));
         return switch (format(options, List.of(JSON, "csv", "text"))) {
             case "csv" -> sink.asCsv();
             case "text" -> sink.asText();
@@ -100,12 +104,12 @@ public final class Connectors implements StreamExtension {
         return format(options, List.of(JSON, "text")).equals(JSON);
     }
 
-    private static String path(Options options) {
-        String path = options.text("path");
-        if (path.startsWith("~/") || path.contains("://")) {
+    private static void checkPath(Options options, String path) {
+        if (path.startsWith("~/") || path.contains("://")) { // also if such a folder exists
             options.problem("path", "must be a path on the workers, such as /data/views, was '" + path + "'");
+        } else {
+            TypedPath.problem(path).ifPresent(problem -> options.problem("path", problem));
         }
-        return path;
     }
 
     private static String format(Options options, List<String> known) {

@@ -3,6 +3,7 @@ package dev.hypha.graph.internal.cluster;
 import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobFile;
 import dev.hypha.graph.JobResult;
+import dev.hypha.graph.internal.EngineAccess;
 import dev.hypha.jobs.internal.JobEnding;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobException.Kind;
@@ -101,7 +102,7 @@ final class RecordFormat {
             }
             return new JobRecord(
                     readText(in),
-                    new GraphPlan(JobFile.parse(readText(in))),
+                    new GraphPlan(EngineAccess.access().storedJob(readText(in))),
                     JobState.valueOf(readText(in)),
                     in.readInt(),
                     in.readInt(),

@@ -63,4 +63,13 @@ class RecordFormatTest {
             assertThrows(JobException.class, () -> RecordFormat.read(ByteBuffer.wrap(bytes)), "changed length");
         }
     }
+
+    @Test
+    void aJobWithAPathThatIsRefusedTodayIsStillRead() {
+        JobSpec spec = JobSpec.named("old")
+                .source("edges", Map.of("path", "~/edges"))
+                .algorithm("wcc", Map.of())
+                .build();
+        assertKept(new JobRecord("old", new GraphPlan(spec), JobState.PAUSED, 1, 1, Instant.EPOCH, Optional.empty()));
+    }
 }
