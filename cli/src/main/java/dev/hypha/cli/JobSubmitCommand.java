@@ -9,6 +9,7 @@ import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.SubmittedJob;
+import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamPreview;
 import dev.hypha.stream.StreamSpec;
@@ -16,7 +17,9 @@ import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,6 +73,7 @@ final class JobSubmitCommand extends JobCommand {
     private JobConsent consent = new JobConsent();
 
     private Optional<JobDescription> described = Optional.empty();
+    private final Set<String> warned = new HashSet<>();
 
     JobSubmitCommand(Surroundings surroundings) {
         super(surroundings);
@@ -119,6 +123,21 @@ final class JobSubmitCommand extends JobCommand {
         return OK;
     }
 
+    /// Prints the warnings in a job's log from a line on, and returns the number of the next line.
+    private long showWarnings(SubmittedJob job, long from) throws InterruptedException {
+        SubmittedJob.Log log = job.log(from);
+        log.lines().forEach(this::warnOnce);
+        return log.next();
+    }
+
+    /// Prints a line if it is a warning about a graph's files. Each driver of a job repeats those.
+    private void warnOnce(String line) {
+        int start = line.indexOf(SourceWarnings.CODE);
+        if (start >= 0 && warned.add(line.substring(start))) {
+            note(line.substring(start));
+        }
+    }
+
     private void note(String line) {
         err().println("hypha: note: " + DisplayText.line(line));
     }
@@ -161,16 +180,19 @@ final class JobSubmitCommand extends JobCommand {
         out().println(job.id());
         out().flush();
         if (detach) {
+            JobNotes.of(spec).forEach(this::warnOnce);
             return OK;
         }
         JobStatus status = job.status();
         String shown = "";
+        long logged = 0;
         while (!status.state().isEnd()) {
             String line = status.line();
             if (status.news().progress().phase() == JobProgress.Phase.INIT) {
                 line = job.waitsFor().orElse(line);
             }
             if (!line.equals(shown)) {
+                logged = showWarnings(job, logged);
                 shown = line;
                 out().println(shown);
                 out().flush();
@@ -178,6 +200,7 @@ final class JobSubmitCommand extends JobCommand {
             Thread.sleep(PAUSE);
             status = job.status();
         }
+        showWarnings(job, logged);
         try {
             out().println(spec.name() + ": " + JobStatusCommand.text(job.join()));
             return OK;

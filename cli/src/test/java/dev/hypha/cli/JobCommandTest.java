@@ -211,4 +211,25 @@ class JobCommandTest {
             assertEquals(0, job(arguments.toArray(String[]::new)), err::toString);
         } while (!out.toString().contains(text));
     }
+
+    @Test
+    void whoeverSubmitsIsWarnedOnceOfColumnsThatAreLeftOut() throws IOException {
+        Path edges = Files.writeString(folder.resolve("edges"), "1 2 100\n2 3 101\n");
+        String job = Files.writeString(folder.resolve("job.yaml"), """
+                        name: times
+                        source: {type: edges, path: "%s"}
+                        algorithm: wcc
+                        sink: none
+                        """.formatted(edges))
+                .toString();
+        try (ClusterRuntime node =
+                ClusterRuntime.builder().node("one").listen("tcp://127.0.0.1:0").start()) {
+            String peer = "--peer=" + node.endpoint().orElseThrow();
+            for (String way : List.of("--dry-run", "--output=text", "--detach")) {
+                assertEquals(0, run(job, peer, way), err::toString);
+                assertEquals(1, err.toString().lines().count(), err::toString);
+                assertTrue(err.toString().startsWith("hypha: note: HYP-GRAPH-010 " + edges), err::toString);
+            }
+        }
+    }
 }

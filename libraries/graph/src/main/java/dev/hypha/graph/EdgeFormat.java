@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param text characters, separators, header and decimals. For the file of vertices, only the encoding and the
 ///     separator apply
 /// @param columns the columns of an edge's source, target and weight, by number from 1 or by name. If empty, columns
-///     are found by their usual names; else the first ones are used, and then there may be no others
+///     are found by their usual names; else the first ones are used, and all rows must have the same number of columns
 /// @param vertexColumn the column of ids in the file of vertices, by number from 1 or by name; if empty, it is
 ///     detected as above
 /// @param adjacency whether each line has a vertex and all its neighbours

@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.graph.internal.edges.EdgeReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +44,7 @@ public record EdgeListSource(Optional<Path> vertices, Path edges, boolean direct
     }
 
     private TextEdges files() {
-        EdgeFormat format = vertices.isEmpty() || weighted ? EdgeFormat.OPEN : EdgeFormat.ofColumns("1", "2");
-        return new TextEdges(vertices, edges, directed, weighted, format);
+        return EdgeReader.of(this).source();
     }
 
     @Override

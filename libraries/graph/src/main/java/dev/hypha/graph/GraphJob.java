@@ -6,6 +6,7 @@ import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.internal.Words;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.SharedPartitioner;
+import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.graph.internal.edges.TopologyLoader;
 import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverLoop;
@@ -15,6 +16,8 @@ import dev.hypha.graph.internal.engine.Worker;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Describes one run of a program over a graph, with workers in this process. [#run] may be called again.
 ///
@@ -27,6 +30,7 @@ import java.util.function.Consumer;
 ///
 /// Not thread safe; the jobs that it starts are independent of it.
 public final class GraphJob {
+    private static final Logger LOG = LoggerFactory.getLogger(GraphJob.class);
     private static final int RECOVERIES_MAX = 10;
 
     private final GraphSource source;
@@ -190,6 +194,7 @@ public final class GraphJob {
 
     private DriverLoop loop(JobListener jobListener) {
         ExecutionPlan plan = plan();
+        SourceWarnings.of(source).forEach(LOG::warn);
         Worker.Job job = new Worker.Job(source, program, sink, topologies, spaces);
         LocalPool pool = new LocalPool(job, plan, catalog, faults);
         Driver driver = new Driver(program, plan.supersteps(), plan.checkpointEvery(), RECOVERIES_MAX);

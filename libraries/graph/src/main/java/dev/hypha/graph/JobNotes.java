@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.graph.internal.edges.SourceWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 public final class JobNotes {
     private JobNotes() {}
 
-    /// Lists what to check before a job runs. This looks only at the names of files, on this machine, and reads
-    /// nothing.
+    /// Lists what to check before a job runs. This looks for its files on this machine, and reads only their
+    /// first rows.
     ///
     /// @param spec the job
     /// @return the warnings, one per line
@@ -27,6 +28,7 @@ public final class JobNotes {
                                     ? ""
                                     : ", and look for it from the folders that they were started in")));
         }
+        notes.addAll(SourceWarnings.of(spec.openSource()));
         return notes;
     }
 

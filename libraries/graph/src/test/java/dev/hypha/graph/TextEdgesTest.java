@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.graph.JobSpec.Schema;
+import dev.hypha.graph.algorithms.PageRank;
+import dev.hypha.graph.internal.edges.SourceWarnings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,6 +72,21 @@ class TextEdgesTest {
         }
     }
 
+    /// The warnings about the file that was read last.
+    private List<String> warnings(Schema schema, Map<String, String> options) {
+        Map<String, String> all = new HashMap<>(options);
+        all.putAll(Map.of("type", "edges", "path", folder.resolve("edges.txt").toString()));
+        return SourceWarnings.of(Sources.of(all, schema));
+    }
+
+    private void assertWarned(Schema schema, String... parts) {
+        List<String> warnings = warnings(schema, Map.of());
+        assertEquals(1, warnings.size(), warnings::toString);
+        for (String part : parts) {
+            assertTrue(warnings.getFirst().contains(part), warnings::toString);
+        }
+    }
+
     @Test
     void encodingsAndLineEndsMakeNoDifference() throws IOException {
         String text = "1 2\n2 3\n4 5\n";
@@ -110,6 +127,7 @@ class TextEdgesTest {
             })
     void headersQuotesAndSeparatorsAreUnderstood(String text) throws IOException {
         assertEquals(THREE, read(text));
+        assertEquals(List.of(), warnings(Schema.PLAIN, Map.of()));
     }
 
     @Test
@@ -133,17 +151,31 @@ class TextEdgesTest {
         assertEquals(edges, read("1\t2\t0,5\n2\t3\t1,5\n", WEIGHTED, Map.of()));
         assertEquals(edges, read("1;2;0,5\n2;3;1,5\n", WEIGHTED, Map.of()));
         assertEquals(edges, read("1 2 0,5\n2 3 1,5\n", WEIGHTED, Map.of()));
-        assertRefused("1,2,0,5\n2,3,1,5\n", WEIGHTED, "line 1 of ", "'1,2,0,5'", "source.columns");
+        assertEquals(List.of("1-2 0.0", "2-3 1.0"), read("1,2,0,5\n2,3,1,5\n", WEIGHTED, Map.of()));
+        assertWarned(WEIGHTED, "'1,2,0,5'", "decimals of the weight");
         assertRefused("1\t2\t1,234\n", WEIGHTED, "line 1 of ", "'1,234'", "'decimal'");
     }
 
     @Test
     void nothingIsLeftOutOrMovesUp() {
         assertRefused("1,2,7\n3,,8\n4,5,9\n", WEIGHTED, "line 2 of ", "column 2 is empty", "'3,,8'");
-        assertRefused("1\t2\t0.5\t100\n2\t3\t\t101\n", WEIGHTED, "line 1 of ", "4 columns", "source.columns");
+        assertRefused("1\t2\t0.5\t100\n2\t3\t\t101\n", WEIGHTED, "line 2 of ", "column 3 is empty");
+        assertRefused("1,2,,100\n2,3,,101\n", WEIGHTED, "line 1 of ", "column 3 is empty");
+        assertRefused("3,,8\n1,2,7\n", WEIGHTED, "line 1 of ", "column 2 is empty");
+        assertRefused("3,,8\n1,2,7\n", Schema.PLAIN, "line 2 of ", "column 2 is filled");
+        assertRefused("1,2,7\n3,,8\n", Schema.PLAIN, "line 2 of ", "column 2 is empty");
+        assertRefused("when,who,whom\n9,1,2\n", Schema.PLAIN, "line 2 of ", "source.columns");
+        assertRefused("1 000 000;2\n", Schema.PLAIN, "line 1 of ", "'1 000 000'");
+        assertRefused("1 2 3\n4 5\n", Schema.PLAIN, "line 2 of ", "2 columns", "line 1 has 3");
         assertRefused("1\t2\t0.5\n2\t3\t\n", WEIGHTED, "line 2 of ", "column 3 is empty");
         assertRefused(
-                "1 2 1082040961\n", Schema.PLAIN, "line 1 of ", "times", "source.columns to 1,2", "graph.weighted");
+                "1 2\n2 3 1082040961\n",
+                Schema.PLAIN,
+                "line 2 of ",
+                "line 1 has 2",
+                "times",
+                "source.columns to 1,2",
+                "graph.weighted");
         assertRefused("from to\n1 10 20\n", Schema.PLAIN, "line 2 of ", "[from, to]", "source.columns");
         assertRefused("1 2\n2\n", Schema.PLAIN, "line 2 of ", "column 2 is empty", "'2'");
         assertRefused("1 2\nx 3\n", Schema.PLAIN, "line 2 of ", "'x'");
@@ -157,7 +189,7 @@ class TextEdgesTest {
     @Test
     void linesMayHaveAllNeighbours() throws IOException {
         String text = "1 2 3 4\n5 6 7\n8\n";
-        assertRefused(text, Schema.PLAIN, "line 1 of ", "'1 2 3 4'", "source.adjacency");
+        assertRefused(text, Schema.PLAIN, "line 2 of ", "'5 6 7'", "source.adjacency");
         assertEquals(
                 List.of("1-1", "1-2", "1-3", "1-4", "5-5", "5-6", "5-7", "8-8"),
                 read(text, Schema.PLAIN, Map.of("adjacency", "true")));
@@ -165,9 +197,13 @@ class TextEdgesTest {
     }
 
     @Test
-    void aFileWithoutEdgesIsRefused() throws IOException {
-        assertRefused("", Schema.PLAIN, "has no edges: it is empty");
-        assertRefused("# one\n\n", Schema.PLAIN, "has no edges: its 2 lines");
+    void aFileWithoutEdgesIsAnEmptyGraph() throws IOException, InterruptedException {
+        assertEquals(List.of(), read(""));
+        assertWarned(Schema.PLAIN, "has no edges: it is empty");
+        assertEquals(List.of(), read("# one\n\n"));
+        assertWarned(Schema.PLAIN, "has no edges: its 2 lines");
+        GraphJob job = GraphJob.of(EdgeListSource.of(file()), new PageRank(0.85, 3));
+        assertEquals(0, job.workers(2).run().vertices());
         Path vertices = Files.writeString(folder.resolve("vertices"), "Id;Label\n1;a\n2;b\n");
         assertEquals(List.of(), read("", Schema.PLAIN, Map.of("vertices", vertices.toString())));
     }
@@ -242,5 +278,45 @@ class TextEdgesTest {
             String message = refusal("1 2\n", Schema.PLAIN, Map.ofEntries(each));
             assertTrue(message.contains(each.getKey()) && message.contains("'" + each.getValue() + "'"), message);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1 2 1082040961\n2 3 1082155839 # late\n4 5 1082414391\n",
+                "1,2,\n2,3,rail\n4,5,\n",
+                "1\t2\tNew York\n2\t3\tRome\n4\t5\tOslo\n",
+                "1 2 bus\n2 3 rail,bus\n4 5 bus\n",
+                "1 2 {'w': 1, 'c': 2}\n2 3 {'w': 1, 'c': 2}\n4 5 {'w': 1, 'c': 2}\n",
+                "1,,2\n2,,3\n4,,5\n",
+                ",1,2\n,2,3\n,4,5\n"
+            })
+    void rowsOfOneFormAreReadByTheirFirstColumnsWithAWarning(String text) throws IOException {
+        assertEquals(THREE, read(text));
+        assertWarned(Schema.PLAIN, "HYP-GRAPH-010 ", "edges.txt has ", "only columns ");
+    }
+
+    @Test
+    void namingTheColumnsEndsTheWarning() throws IOException {
+        assertEquals(List.of("1-2 0.5"), read("1 2 0.5 100\n", WEIGHTED, Map.of()));
+        assertWarned(WEIGHTED, "4 columns", "source.columns to 1,2,3");
+        assertEquals(List.of(), warnings(WEIGHTED, Map.of("columns", "1,2,3")));
+    }
+
+    @Test
+    void graphalyticsFilesMayHaveLabelsAndTimes() throws IOException {
+        Files.writeString(folder.resolve("g.v"), "1 Ann\n2 Bob\n");
+        Files.writeString(folder.resolve("g.e"), "1 2 0.5 100\n");
+        GraphSource source = EdgeListSource.graphalytics(folder.resolve("g"), true, true);
+        List<Object> read = new ArrayList<>();
+        source.scanVertices(read::add);
+        source.scanEdges((from, to, weight) -> read.add(from + "-" + to + " " + weight));
+        assertEquals(List.of(1L, 2L, "1-2 0.5"), read);
+        List<String> warnings = SourceWarnings.of(source);
+        assertEquals(2, warnings.size());
+        assertTrue(warnings.getLast().contains("g.v has 2 columns, and only column 1 is read"), warnings::toString);
+
+        Files.writeString(folder.resolve("g.v"), "1 Ann\n2\n");
+        assertThrows(GraphException.class, () -> source.scanVertices(read::add));
     }
 }

@@ -24,6 +24,7 @@ import dev.hypha.graph.Report;
 import dev.hypha.graph.WorkerStart;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
+import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.graph.internal.edges.TopologyLoader;
 import dev.hypha.graph.internal.engine.Breakdown;
 import dev.hypha.graph.internal.engine.Driver;
@@ -96,6 +97,7 @@ public final class EngineFunctions {
                 () -> OpenStore.of(spec, master.id().job()),
                 () -> master.order() == DriverOrder.CANCEL,
                 master::note)) {
+            SourceWarnings.of(access().source(spec)).forEach(master::note);
             ExecutionPlan plan = ExecutionPlan.of(spec);
             GraphProgram program = access().program(spec);
             int supersteps = access().supersteps(plan);

@@ -1,5 +1,7 @@
 package dev.hypha.graph.internal.edges;
 
+import dev.hypha.graph.EdgeFormat;
+import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.GraphSource.EdgeConsumer;
@@ -9,50 +11,157 @@ import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Reads the files of a [TextEdges] source.
 public record EdgeReader(TextEdges source) {
+    /// The number of rows in which warnings are looked for, and in which a separator is put to the test.
+    private static final int FIRST_ROWS = 100;
+
+    /// An id, a blank and more; but no number with blanks between its thousands.
+    private static final Pattern SEVERAL_FIELDS = Pattern.compile("(?s)(?!\\d{1,3}( \\d{3})+$)-?\\d+[ \\t].*");
+
+    private static final String VERTEX_REMEDY =
+            "Say which column has the ids by source.vertex-column, such as 1, in a source of the type edges";
+
+    /// The reader of a source that has no format of its own.
+    public static EdgeReader of(EdgeListSource files) {
+        EdgeFormat format =
+                files.vertices().isEmpty() || files.weighted() ? EdgeFormat.OPEN : EdgeFormat.ofColumns("1", "2");
+        return new EdgeReader(
+                new TextEdges(files.vertices(), files.edges(), files.directed(), files.weighted(), format));
+    }
+
     public void scanVertices(Path file, VertexConsumer consumer) throws IOException {
+        try {
+            var _ = scanVertices(file, consumer, Long.MAX_VALUE);
+        } catch (TextException e) {
+            throw refusal(e);
+        }
+    }
+
+    /// @return what was left out, as the rest of a sentence that begins with the file
+    private Optional<String> scanVertices(Path file, VertexConsumer consumer, long rowsMax) throws IOException {
         TextFormat text = source.format().text();
         TextFormat format = new TextFormat(
                 text.encoding(), text.separator(), Optional.empty(), 0, Optional.empty(), text.numbers());
-        try (TextRows rows = TextRows.open(file, format)) {
+        try (TextRows rows = open(file, format, source.format().vertexColumn().isPresent())) {
             Optional<Integer> column =
                     EdgeColumns.ofVertices(rows, source.format().vertexColumn());
+            if (column.isEmpty() && rows.header().isEmpty()) {
+                return scanFirstColumn(rows, consumer, rowsMax);
+            }
             int id = column.orElse(0);
-            while (rows.next()) {
+            for (long row = 0; row < rowsMax && rows.next(); row++) {
                 if (column.isEmpty() && hasMore(rows, 1)) {
-                    throw rows.refuse("it has more than an id: '" + rows.shown()
-                            + "'; say which column has the ids by source.vertex-column, such as 1");
+                    throw moreThanAnId(rows);
                 }
                 consumer.vertex(rows.wholeNumber(id));
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> scanFirstColumn(TextRows rows, VertexConsumer consumer, long rowsMax)
+            throws IOException {
+        if (!rows.next()) {
+            return Optional.empty();
+        }
+        FirstColumns columns = new FirstColumns(rows, 1, VERTEX_REMEDY);
+        long row = 0;
+        do {
+            columns.check(rows);
+            long id;
+            try {
+                id = rows.wholeNumber(columns.field(0));
+            } catch (TextException e) {
+                throw row == 0 && hasMore(rows, columns.field(0) + 1) ? moreThanAnId(rows) : e;
+            }
+            consumer.vertex(id);
+        } while (++row < rowsMax && rows.next());
+        return columns.leftOut();
+    }
+
+    private static TextException moreThanAnId(TextRows rows) {
+        return rows.refuse("it has more than an id: '" + rows.shown() + "'. " + VERTEX_REMEDY);
+    }
+
+    public void scanEdges(EdgeConsumer consumer) throws IOException {
+        try (TextRows rows = openEdges()) {
+            if (MatrixMarket.begins(rows.opening())) {
+                MatrixMarket.of(rows, source).scan(rows, consumer);
+            } else if (source.format().adjacency()) {
+                scanNeighbours(rows, consumer);
+            } else {
+                var _ = scanEdges(rows, consumer, Long.MAX_VALUE);
             }
         } catch (TextException e) {
             throw refusal(e);
         }
     }
 
-    public void scanEdges(EdgeConsumer consumer) throws IOException {
-        try (TextRows rows = TextRows.open(source.edges(), source.format().text())) {
-            if (MatrixMarket.begins(rows.opening())) {
-                MatrixMarket.of(rows, source).scan(rows, consumer);
-            } else if (source.format().adjacency()) {
-                scanNeighbours(rows, consumer);
-            } else {
-                scanEdges(rows, consumer);
+    /// Says what the first rows of the files have that is left out, and whether there are edges at all.
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        try {
+            if (Files.isRegularFile(source.edges())) {
+                warningOfEdges().ifPresent(what -> warnings.add(source.edges() + " " + what));
             }
-            if (rows.line() == 0 && source.vertices().isEmpty()) {
-                String seen = rows.lines() == 0
-                        ? "it is empty"
-                        : "its " + rows.lines() + " lines are empty, comments or names of columns";
-                throw new GraphException(
-                        Kind.SOURCE, source.edges() + " has no edges: " + seen + "; is it the right file?");
+            Optional<Path> vertices = source.vertices().filter(Files::isRegularFile);
+            if (vertices.isPresent()) {
+                scanVertices(vertices.get(), _ -> {}, FIRST_ROWS)
+                        .ifPresent(what -> warnings.add(vertices.get() + " " + what));
             }
-        } catch (TextException e) {
-            throw refusal(e);
+        } catch (IOException | TextException | GraphException e) {
+            // The workers meet the same error, and end the job with it.
         }
+        return warnings;
+    }
+
+    private Optional<String> warningOfEdges() throws IOException {
+        try (TextRows rows = openEdges()) {
+            Optional<String> leftOut = Optional.empty();
+            if (MatrixMarket.begins(rows.opening()) || source.format().adjacency()) {
+                rows.next();
+            } else {
+                leftOut = scanEdges(rows, (_, _, _) -> {}, FIRST_ROWS);
+            }
+            if (rows.line() > 0 || source.vertices().isPresent()) {
+                return leftOut;
+            }
+            String seen = rows.lines() == 0
+                    ? "it is empty"
+                    : "its " + rows.lines() + " lines are empty, comments or names of columns";
+            return Optional.of("has no edges: " + seen + "; is it the right file?");
+        }
+    }
+
+    private TextRows openEdges() throws IOException {
+        EdgeFormat format = source.format();
+        return open(source.edges(), format.text(), !format.columns().isEmpty() || format.adjacency());
+    }
+
+    /// Opens a file. In `1 2 Smith,John` the comma belongs to a column that is left out, and blanks are the separator.
+    ///
+    /// @param hasColumns whether the job says what the columns are, so that the first one may have any text
+    private static TextRows open(Path file, TextFormat format, boolean hasColumns) throws IOException {
+        if (!hasColumns && format.separator().isEmpty() && Files.isRegularFile(file)) {
+            try (TextRows rows = TextRows.open(file, format)) {
+                for (int row = 0; row < FIRST_ROWS && rows.header().isEmpty() && rows.next(); row++) {
+                    if (SEVERAL_FIELDS.matcher(rows.text(0)).matches()) {
+                        return TextRows.open(file, format.with("separator", "blanks"));
+                    }
+                }
+            } catch (TextException e) {
+                // The scan meets the same error, unless it finds an earlier one.
+            }
+        }
+        return TextRows.open(file, format);
     }
 
     private static GraphException refusal(TextException cause) {
@@ -61,9 +170,13 @@ public record EdgeReader(TextEdges source) {
         return made;
     }
 
-    private void scanEdges(TextRows rows, EdgeConsumer consumer) throws IOException {
+    /// @return what was left out, as the rest of a sentence that begins with the file
+    private Optional<String> scanEdges(TextRows rows, EdgeConsumer consumer, long rowsMax) throws IOException {
         EdgeColumns columns = EdgeColumns.of(rows, source.format().columns(), source.weighted());
-        while (rows.next()) {
+        if (!columns.isTold() && rows.header().isEmpty()) {
+            return scanFirstColumns(rows, consumer, rowsMax);
+        }
+        for (long row = 0; row < rowsMax && rows.next(); row++) {
             if (rows.size() > columns.width() && columns.width() > 0 && hasMore(rows, columns.width())) {
                 throw tooMany(rows, columns);
             }
@@ -74,6 +187,23 @@ public record EdgeReader(TextEdges source) {
             long to = rows.wholeNumber(columns.target());
             consumer.edge(from, to, columns.weight() == EdgeColumns.NONE ? 1 : weight(rows, columns.weight()));
         }
+        return Optional.empty();
+    }
+
+    private Optional<String> scanFirstColumns(TextRows rows, EdgeConsumer consumer, long rowsMax) throws IOException {
+        if (!rows.next()) {
+            return Optional.empty();
+        }
+        FirstColumns columns = new FirstColumns(rows, source.weighted() ? 3 : 2, remedy());
+        long row = 0;
+        do {
+            long from = rows.wholeNumber(columns.field(0));
+            long to = rows.wholeNumber(columns.field(1));
+            double weight = source.weighted() ? weight(rows, columns.field(2)) : 1;
+            columns.check(rows);
+            consumer.edge(from, to, weight);
+        } while (++row < rowsMax && rows.next());
+        return columns.leftOut();
     }
 
     /// Whether a row has content after its last expected column, except for a comment.
@@ -86,7 +216,7 @@ public record EdgeReader(TextEdges source) {
         return false;
     }
 
-    private static boolean isComment(TextRows rows, int field) {
+    static boolean isComment(TextRows rows, int field) {
         return rows.begins(field, '#') || rows.begins(field, '%');
     }
 
@@ -104,11 +234,15 @@ public record EdgeReader(TextEdges source) {
             return rows.refuse(has + "the names of columns are " + columns.width() + ": " + rows.header()
                     + "; say which have the edge by source.columns, such as 2,3");
         }
-        String plain = source.weighted() ? "1,2,3" : "1,2";
-        String weight = source.weighted() ? "" : " If the third is the weight, set graph.weighted to true.";
-        return rows.refuse(has + "an edge has " + columns.width() + ". To leave the others out, such as times, set"
-                + " source.columns to " + plain + "." + weight
-                + " If all are neighbours of the first, set source.adjacency to true");
+        return rows.refuse(has + "an edge has " + columns.width() + ". " + remedy());
+    }
+
+    private String remedy() {
+        return source.weighted()
+                ? "To leave the others out, such as times, set source.columns to 1,2,3. If the fourth has the decimals"
+                        + " of the weight, save the file with points in its numbers"
+                : "To leave the others out, such as times, set source.columns to 1,2. If the third is the weight, set"
+                        + " graph.weighted to true. If all are neighbours of the first, set source.adjacency to true";
     }
 
     /// Checks the column in which Gephi writes whether an edge has a direction.

@@ -1,0 +1,25 @@
+package dev.hypha.graph.internal.edges;
+
+import dev.hypha.graph.EdgeListSource;
+import dev.hypha.graph.GraphSource;
+import dev.hypha.graph.TextEdges;
+import java.util.List;
+
+/// Finds what a job leaves out of its files. Each worker scans them several times, so the warnings do not come from
+/// these scans, but from one look at the first rows.
+public final class SourceWarnings {
+    /// The code with which each warning begins.
+    public static final String CODE = "HYP-GRAPH-010";
+
+    private SourceWarnings() {}
+
+    /// Looks at the files of a source, as far as this machine has them. Errors are left to the workers.
+    public static List<String> of(GraphSource source) {
+        List<String> warnings = switch (source) {
+            case TextEdges files -> new EdgeReader(files).warnings();
+            case EdgeListSource files -> EdgeReader.of(files).warnings();
+            default -> List.of();
+        };
+        return warnings.stream().map(warning -> CODE + " " + warning).toList();
+    }
+}
