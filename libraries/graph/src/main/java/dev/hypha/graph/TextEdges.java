@@ -13,8 +13,8 @@ import java.util.Optional;
 /// Compression, encoding, line ends, separator and header are detected from the file; an [EdgeFormat] states those
 /// that must not be detected. Lines that are not understood are refused with their number. If nothing names the
 /// columns and all rows have the same number of them, the first ones are read, and a job warns of the others. With a
-/// file of vertices, an edge to any other vertex is refused.
-/// The files must be the same on every node that runs a worker.
+/// file of vertices, an edge to any other vertex is refused. The files must be the same on every node that runs a
+/// worker.
 ///
 /// @param vertices the file of vertices, an id on each line; without it the vertices are the ends of the edges
 /// @param edges the file of edges

@@ -166,6 +166,7 @@ class TextEdgesTest {
         assertRefused("1,2,7\n3,,8\n", Schema.PLAIN, "line 2 of ", "column 2 is empty");
         assertRefused("when,who,whom\n9,1,2\n", Schema.PLAIN, "line 2 of ", "source.columns");
         assertRefused("1 000 000;2\n", Schema.PLAIN, "line 1 of ", "'1 000 000'");
+        assertRefused("1,000\t2\n", Schema.PLAIN, "line 1 of ", "'1,000'");
         assertRefused("1 2 3\n4 5\n", Schema.PLAIN, "line 2 of ", "2 columns", "line 1 has 3");
         assertRefused("1\t2\t0.5\n2\t3\t\n", WEIGHTED, "line 2 of ", "column 3 is empty");
         assertRefused(
@@ -288,6 +289,7 @@ class TextEdgesTest {
                 "1\t2\tNew York\n2\t3\tRome\n4\t5\tOslo\n",
                 "1 2 bus\n2 3 rail,bus\n4 5 bus\n",
                 "1 2 {'w': 1, 'c': 2}\n2 3 {'w': 1, 'c': 2}\n4 5 {'w': 1, 'c': 2}\n",
+                "1,2,by\trail\n2,3,bus\n4,5,bus\n",
                 "1,,2\n2,,3\n4,,5\n",
                 ",1,2\n,2,3\n,4,5\n"
             })

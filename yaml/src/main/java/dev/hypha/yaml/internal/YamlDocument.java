@@ -47,6 +47,7 @@ public final class YamlDocument {
             root = document.compose(text);
         } catch (YamlEngineException e) {
             document.refuseForeignComments(text);
+            document.refuseNonBreakingSpaces(text);
             throw explain(e, text);
         }
         if (root.orElse(null) instanceof ScalarNode) { // a comment and the line below it may pass as one text
@@ -89,16 +90,28 @@ public final class YamlDocument {
         String bare = FOREIGN_COMMENT
                 .matcher(FOREIGN_BLOCK.matcher(text).replaceAll(""))
                 .replaceAll("");
-        try {
-            if (!(new YamlDocument(settings).compose(bare).orElse(null) instanceof MappingNode)) {
-                return;
-            }
-        } catch (YamlEngineException e) {
-            return;
+        if (hasKeysAndValues(bare)) {
+            throw new YamlEngineException("line " + lineAt(text, comment.start()) + " has a comment that begins with "
+                    + comment.group().substring(0, 2) + ", which JSON and YAML do not know; begin each line of a"
+                    + " comment with #, or remove it");
         }
-        throw new YamlEngineException("line " + lineAt(text, comment.start()) + " has a comment that begins with "
-                + comment.group().substring(0, 2) + ", which JSON and YAML do not know; begin each line of a comment"
-                + " with #, or remove it");
+    }
+
+    /// Text that is copied from a web page often has these, and they look like blanks.
+    private void refuseNonBreakingSpaces(String text) {
+        int first = text.indexOf('\u00A0');
+        if (first >= 0 && hasKeysAndValues(text.replace('\u00A0', ' '))) {
+            throw new YamlEngineException("line " + lineAt(text, first) + " has a non-breaking space (U+00A0), which"
+                    + " YAML does not take for a blank; replace all of them with blanks");
+        }
+    }
+
+    private boolean hasKeysAndValues(String text) {
+        try {
+            return new YamlDocument(settings).compose(text).orElse(null) instanceof MappingNode;
+        } catch (YamlEngineException e) {
+            return false;
+        }
     }
 
     private static YamlEngineException explain(YamlEngineException failure, String text) {

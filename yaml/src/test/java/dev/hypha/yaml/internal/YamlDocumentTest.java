@@ -137,6 +137,7 @@ class YamlDocumentTest {
     @Test
     void charactersThatAreNoTextAreNamed() {
         assertRefused("a: 1\nb: \u001b[0m", "line 2", "U+001B");
+        assertRefused("a:\u00A01\nb: 2", "line 1", "non-breaking space");
         assertRefused("a: \"\\UFFFFFFFF\"");
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the files of a [TextEdges] source.
@@ -23,8 +24,9 @@ public record EdgeReader(TextEdges source) {
     /// The number of rows in which warnings are looked for, and in which a separator is put to the test.
     private static final int FIRST_ROWS = 100;
 
-    /// An id, a blank and more; but no number with blanks between its thousands.
-    private static final Pattern SEVERAL_FIELDS = Pattern.compile("(?s)(?!\\d{1,3}( \\d{3})+$)-?\\d+[ \\t].*");
+    /// An id, a separator and more; but no single number with decimals or separators of thousands.
+    private static final Pattern SEVERAL_FIELDS =
+            Pattern.compile("(?s)(?!-?\\d+(?:(?: \\d{3})+|[,\\d]+)$)-?\\d+([ \\t,]).*");
 
     private static final String VERTEX_REMEDY =
             "Say which column has the ids by source.vertex-column, such as 1, in a source of the type edges";
@@ -153,8 +155,10 @@ public record EdgeReader(TextEdges source) {
         if (!hasColumns && format.separator().isEmpty() && Files.isRegularFile(file)) {
             try (TextRows rows = TextRows.open(file, format)) {
                 for (int row = 0; row < FIRST_ROWS && rows.header().isEmpty() && rows.next(); row++) {
-                    if (SEVERAL_FIELDS.matcher(rows.text(0)).matches()) {
-                        return TextRows.open(file, format.with("separator", "blanks"));
+                    Matcher first = SEVERAL_FIELDS.matcher(rows.text(0));
+                    if (first.matches()) {
+                        return TextRows.open(
+                                file, format.with("separator", first.group(1).isBlank() ? "blanks" : ","));
                     }
                 }
             } catch (TextException e) {

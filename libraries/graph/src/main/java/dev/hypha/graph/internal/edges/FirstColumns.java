@@ -24,8 +24,7 @@ final class FirstColumns {
     /// Finds the columns in the current row.
     ///
     /// Empty columns are passed over only at the start, or if as many stand between all that are needed. In
-    `1,2,,9`
-    /// the weight is missing, and the time must not take its place.
+    /// `1,2,,9` the weight is missing, and the time must not take its place.
     ///
     /// @param count how many are needed
     /// @param remedy how a user names the columns
