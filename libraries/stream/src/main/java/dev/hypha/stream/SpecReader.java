@@ -111,9 +111,8 @@ final class SpecReader {
 
     /// Creates the parts, and checks the whole job.
     ///
-    /// @param isSubmitted whether the job was accepted before. An earlier release may have done so with paths that
-    are
-    ///     refused today, and the job must go on
+    /// @param isSubmitted whether the job was accepted before. An earlier release may have done so with paths
+    ///     that are refused today, and the job must go on
     Parts parts(boolean isSubmitted) {
         Optional<Plan> plan = create(
                         "program", top.value("program").orElse(Map.of()), "name", StreamExtension::programs)
