@@ -3,13 +3,17 @@ package dev.hypha.cli;
 import dev.hypha.ClusterNode;
 import dev.hypha.Failure;
 import dev.hypha.NodeFacts;
+import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Taint;
+import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.Operator;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -22,6 +26,8 @@ import picocli.CommandLine.Option;
         description = "Lists the nodes of a running cluster, as one of them sees it.",
         footer = {"", OperatorCommand.EXIT_CODES})
 final class NodeListCommand extends OperatorCommand {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
     @Option(names = "--all", description = "Also list clients that have left. JSON always has them.")
     private boolean all;
 
@@ -33,12 +39,17 @@ final class NodeListCommand extends OperatorCommand {
     int run(Operator operator) throws InterruptedException {
         return switch (operator.nodes()) {
             case Outcome.Success<List<ClusterNode>>(List<ClusterNode> nodes) -> {
+                Map<NodeId, ApplicationVersion> applications = applications(operator, nodes);
                 if (isJson()) {
                     Map<String, Object> json = new LinkedHashMap<>();
-                    json.put("nodes", nodes.stream().map(NodeListCommand::json).toList());
+                    json.put(
+                            "nodes",
+                            nodes.stream()
+                                    .map(node -> json(node, Optional.ofNullable(applications.get(node.id()))))
+                                    .toList());
                     print(json);
                 } else {
-                    table(nodes);
+                    table(nodes, applications);
                 }
                 yield OK;
             }
@@ -49,8 +60,21 @@ final class NodeListCommand extends OperatorCommand {
         };
     }
 
-    private void table(List<ClusterNode> nodes) {
-        Table table = new Table("NODE", "STATE", "RUNS", "LOAD", "ENDPOINT", "STARTED", "LABELS", "TAINTS");
+    /// The list matters most when nodes are in trouble, so it does not wait long for them.
+    private static Map<NodeId, ApplicationVersion> applications(Operator operator, List<ClusterNode> nodes)
+            throws InterruptedException {
+        List<NodeId> workers = nodes.stream()
+                .filter(node -> node.facts().runsCalls()
+                        && node.state().isPresent()
+                        && node.state() != ClusterNode.State.SUSPECT)
+                .map(ClusterNode::id)
+                .toList();
+        return operator.asking(workers).waiting(PATIENCE).applications().answered();
+    }
+
+    private void table(List<ClusterNode> nodes, Map<NodeId, ApplicationVersion> applications) {
+        Table table =
+                new Table("NODE", "STATE", "RUNS", "LOAD", "ENDPOINT", "STARTED", "LABELS", "TAINTS", "APPLICATION");
         List<ClusterNode> shown =
                 nodes.stream().filter(node -> all || !isFormerClient(node)).toList();
         for (ClusterNode node : shown) {
@@ -62,7 +86,10 @@ final class NodeListCommand extends OperatorCommand {
                     node.endpoints().isEmpty() ? "-" : node.endpoints().getFirst(),
                     started(node),
                     labels(node.facts()),
-                    taints(node.facts()));
+                    taints(node.facts()),
+                    Optional.ofNullable(applications.get(node.id()))
+                            .map(ApplicationVersion::text)
+                            .orElse(""));
         }
         table.print(out());
         if (shown.size() < nodes.size()) {
@@ -90,7 +117,7 @@ final class NodeListCommand extends OperatorCommand {
         return String.join(",", labels);
     }
 
-    private static Map<String, Object> json(ClusterNode node) {
+    private static Map<String, Object> json(ClusterNode node, Optional<ApplicationVersion> application) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("node", node.id().name());
         json.put("state", node.state().toString());
@@ -101,6 +128,11 @@ final class NodeListCommand extends OperatorCommand {
         json.put("labels", new TreeMap<>(node.facts().labels()));
         json.put("taints", node.facts().taints().stream().map(Object::toString).toList());
         json.put("version", node.facts().version());
+        json.put(
+                "applicationVersion",
+                application.flatMap(ApplicationVersion::version).orElse(null));
+        json.put(
+                "applicationCode", application.flatMap(ApplicationVersion::code).orElse(null));
         return json;
     }
 }

@@ -103,6 +103,17 @@ class NodeChangeCommandTest {
     }
 
     @Test
+    void theListShowsWhichCodeTheWorkersRun() throws IOException {
+        Map<String, Object> json =
+                JSON.std.mapFrom(succeed("node", "ls", "-o", "json").out());
+        Map<?, ?> first = (Map<?, ?>) ((List<?>) json.get("nodes")).getFirst();
+        String code = String.valueOf(first.get("applicationCode"));
+        assertTrue(code.matches("[0-9a-f]{8}"), json::toString);
+        String table = succeed("node", "ls").out();
+        assertTrue(table.lines().anyMatch(line -> line.startsWith("a ") && line.contains(code)), table);
+    }
+
+    @Test
     void labelsAndTaintsAreChanged() {
         succeed("node", "label", "b", "tier=gold", "rack='7'");
         awaitChosen(Optional.of(B), Placement.selecting("tier = gold, rack = 7"));

@@ -46,6 +46,13 @@ public record Answers<R>(Map<NodeId, R> answered, Map<NodeId, Failure> unanswere
         return new Answers<>(answered, explained);
     }
 
+    /// Leaves out the [#older] nodes, for a question whose answer is only an addition.
+    Answers<R> withoutOlder() {
+        Map<NodeId, Failure> missing = new TreeMap<>(unanswered);
+        older().forEach(missing::remove);
+        return new Answers<>(answered, missing);
+    }
+
     /// Adds the answers that some of the missing nodes gave to a simpler question.
     <S> Answers<R> completedBy(Answers<S> simpler, Function<S, R> conversion) {
         Map<NodeId, R> all = new TreeMap<>(answered);

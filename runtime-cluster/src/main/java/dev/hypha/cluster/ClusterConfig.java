@@ -167,7 +167,8 @@ public record ClusterConfig(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
                 ConfigKey.REPLICA.text(),
                 ConfigKey.NODE_SETUPS.text(),
-                ConfigKey.LOG_CONTEXT_KEYS.text());
+                ConfigKey.LOG_CONTEXT_KEYS.text(),
+                ConfigKey.APPLICATION_VERSION.text());
         /// The prefix of the names of settings for setups.
         static final String SETTINGS = ConfigKey.SETTINGS.text() + ".";
 
@@ -226,6 +227,13 @@ public record ClusterConfig(
     List<String> logContextKeys() {
         @Nullable String keys = observation.settings().get(ConfigKey.LOG_CONTEXT_KEYS.text());
         return keys == null ? List.of() : List.of(keys.split(",", -1));
+    }
+
+    /// The version of the application, which operators see.
+    ///
+    /// @return the value of `application-version`
+    public Optional<String> applicationVersion() {
+        return Optional.ofNullable(observation.settings().get(ConfigKey.APPLICATION_VERSION.text()));
     }
 
     /// Returns the settings for setups.

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -180,6 +181,15 @@ public final class ClusterRuntimeBuilder {
     /// @return this
     public ClusterRuntimeBuilder peers(List<Endpoint> endpoints) {
         settings.peers.addAll(endpoints);
+        return this;
+    }
+
+    /// Sets the version of the application, which the console and `hypha node ls` show. Placements do not see it.
+    ///
+    /// @param version any text; by default the `Implementation-Version` of the jars that contain the functions
+    /// @return this
+    public ClusterRuntimeBuilder applicationVersion(String version) {
+        settings.applicationVersion = Optional.of(version.strip()).filter(text -> !text.isEmpty());
         return this;
     }
 

@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ final class ClusterSettings {
     @Nullable
     NodeId node;
 
+    Optional<String> applicationVersion = Optional.empty();
     boolean client;
     boolean replica;
     boolean replicaIfTaken;
@@ -127,6 +129,7 @@ final class ClusterSettings {
         }
         config.tls().ifPresent(tls -> security = tls::open);
         identity.node().ifPresent(name -> node = name);
+        applicationVersion = config.applicationVersion().or(() -> applicationVersion);
         client = identity.client();
         replica = config.replica();
         labels.putAll(identity.labels());

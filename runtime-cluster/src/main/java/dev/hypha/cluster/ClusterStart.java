@@ -153,7 +153,8 @@ record ClusterStart(
     private ClusterRuntime startNode(ClusterSettings settings) {
         SecurityProvider security = wires.security();
         checkPeers(security);
-        Operations operations = new Operations();
+        Operations operations = new Operations(ApplicationCode.read(
+                settings.applicationVersion, identity.runsCalls() ? known.functions() : List.of()));
         Map<Class<?>, Object> bound = new HashMap<>(prepared.bindings());
         bound.put(Operations.class, operations);
         NodeRules opened = NodeRules.open(rules, security);

@@ -19,6 +19,7 @@ enum ConfigKey {
     DISCOVERY("discovery", ""),
     CLUSTER_SIZE("cluster-size", "0"),
     FENCING("fencing", "auto"),
+    APPLICATION_VERSION("application-version", ""),
     LABELS("labels", ""),
     TAINTS("taints", ""),
     RESOURCES("resources", ""),

@@ -178,6 +178,9 @@ final class ConfigReader {
                 said.put(key.text(), "true");
             }
         }
+        optional(ConfigKey.APPLICATION_VERSION, "a text", text -> text)
+                .filter(text -> !text.isEmpty())
+                .ifPresent(text -> said.put(ConfigKey.APPLICATION_VERSION.text(), text));
         settings.named(ConfigKey.SETTINGS)
                 .forEach((name, setting) -> said.put(Observing.SETTINGS + name, setting.single()));
         List<String> contextKeys = list(ConfigKey.LOG_CONTEXT_KEYS, "keys of the MDC, such as requestId", key -> key);

@@ -23,12 +23,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The functions with which operators inspect and control a node from any other node. They are ordinary functions,
 /// under the same authorization. Every worker binds them.
 final class Operations {
+    private final CompletableFuture<ApplicationVersion> application;
     private volatile @Nullable ClusterRuntime runtime;
+
+    Operations(CompletableFuture<ApplicationVersion> application) {
+        this.application = application;
+    }
 
     void operateOn(ClusterRuntime operated) {
         runtime = operated;
@@ -64,6 +70,14 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.avoidances", idempotent = true)
     List<Avoidance> avoidances() {
         return started().inspection().avoidances();
+    }
+
+    /// Returns which code of the application the node runs.
+    ///
+    /// @return its version and checksum
+    @DistributedFunction(name = "dev.hypha.cluster.application", idempotent = true)
+    ApplicationVersion application() {
+        return application.join();
     }
 
     /// Returns the tasks of the node.

@@ -119,6 +119,14 @@ public final class Operator {
         return spawn(OperationsCalls.nodes().on(where).within(patience)).outcome();
     }
 
+    /// Returns which code of the application each worker runs. It needs the permission `read-state`.
+    ///
+    /// @return their versions; nodes of older versions of Hypha are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<ApplicationVersion> applications() throws InterruptedException {
+        return ask(OperationsCalls.application(), workers()).withoutOlder();
+    }
+
     /// Returns the tasks of all nodes. It needs the permission `read-state`.
     ///
     /// @param query selects the tasks
@@ -312,10 +320,7 @@ public final class Operator {
     /// @return the list of each worker, usually empty; workers of older versions are left out, as they cannot know
     /// @throws InterruptedException if interrupted while waiting
     public Answers<List<Avoidance>> avoidances() throws InterruptedException {
-        Answers<List<Avoidance>> answers = ask(OperationsCalls.avoidances(), workers());
-        Map<NodeId, Failure> missing = new HashMap<>(answers.unanswered());
-        answers.older().forEach(missing::remove);
-        return new Answers<>(answers.answered(), missing);
+        return ask(OperationsCalls.avoidances(), workers()).withoutOlder();
     }
 
     /// Drains a node, which then leaves the cluster. It needs the permission `drain`.

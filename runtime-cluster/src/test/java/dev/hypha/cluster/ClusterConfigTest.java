@@ -79,6 +79,7 @@ class ClusterConfigTest {
                     "close-on-shutdown", "true",
                     "replica", "true",
                     "node-setups", "true",
+                    "application-version", "1.10",
                     "settings.prices", "/srv/prices.csv",
                     "settings.shop.name", "books")),
             new Local(3, LocalTransport.UNIX),
@@ -168,6 +169,7 @@ class ClusterConfigTest {
                 connect-timeout: 2m
                 close-on-shutdown: true
                 node-setups: true
+                application-version: 1.10
                 settings: {prices: /srv/prices.csv, shop: {name: books}}
                 checkpoint:
                   store: redis
@@ -219,6 +221,7 @@ class ClusterConfigTest {
                 connect-timeout=2m
                 close-on-shutdown=true
                 node-setups=true
+                application-version=1.10
                 settings.prices=/srv/prices.csv
                 settings.shop.name=books
                 checkpoint.store=redis

@@ -37,6 +37,7 @@ class ConfigProblemsTest {
             mode = EnumSource.Mode.MATCH_NONE,
             names = {
                 "CLUSTER",
+                "APPLICATION_VERSION",
                 "SECURITY_POLICY",
                 "CERTIFICATE",
                 "KEY",

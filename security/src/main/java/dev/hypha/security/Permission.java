@@ -30,6 +30,7 @@ public enum Permission {
             entry("dev.hypha.cluster.avoidances", READ_STATE),
             entry("dev.hypha.cluster.change", ADMINISTER),
             entry("dev.hypha.cluster.nodes", READ_STATE),
+            entry("dev.hypha.cluster.application", READ_STATE),
             entry("dev.hypha.cluster.tasks", READ_STATE),
             entry("dev.hypha.cluster.find", READ_STATE),
             entry("dev.hypha.cluster.names", READ_STATE),
