@@ -13,6 +13,7 @@ abstract sealed class Engine permits Encoder, Decoder {
     private boolean sound = true;
 
     Engine(Nesting[] nestings) {
+        JdkAccess.require();
         this.nestings = nestings;
     }
 

@@ -45,6 +45,7 @@ public final class ForyCodec implements ValueCodec {
     }
 
     private ForyCodec(CatalogueSet catalogues, CodecLimits limits, boolean generatesCode) {
+        JdkAccess.warnIfDenied();
         this.limits = limits;
         types = new TypeTable(catalogues);
         shapes = new Shapes(types);

@@ -2,6 +2,7 @@ package dev.hypha.coordination.ratis;
 
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.util.ExitUtils;
 
 /// Provides the engine for `coordination.algorithm: raft`.
@@ -20,12 +21,25 @@ public final class RatisProvider implements ConsensusEngine.Provider {
 
     @Override
     public ConsensusEngine start(EngineContext context) {
+        requireUnsafe();
         SerialFilter.install();
         if (GRPC.getLevel() == null) {
             GRPC.setLevel(java.util.logging.Level.SEVERE);
         }
         keepJvmAlive();
         return new RatisEngine(context);
+    }
+
+    /// Ratis' protobuf would otherwise fail at the first entry of a log, which looks like a damaged replica.
+    private static void requireUnsafe() {
+        try {
+            var _ = CodedOutputStream.computeBoolSizeNoTag(true);
+        } catch (ExceptionInInitializerError | NoClassDefFoundError e) {
+            throw new IllegalStateException(
+                    "HYP-COORD-009 Raft cannot start, because this JVM denies sun.misc.Unsafe; start Java with"
+                            + " --sun-misc-unsafe-memory-access=allow (--add-opens is not enough for Raft)",
+                    e);
+        }
     }
 
     /// Ratis would end the JVM if its port is taken, and also for an uncaught exception in any thread of the

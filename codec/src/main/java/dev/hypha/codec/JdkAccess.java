@@ -1,0 +1,55 @@
+package dev.hypha.codec;
+
+import dev.hypha.spi.WireException;
+import java.util.Optional;
+import org.apache.fory.serializer.StringEncodingUtils;
+import org.jspecify.annotations.Nullable;
+
+/// Checks that the JVM lets Fory into the JDK's classes, by `sun.misc.Unsafe` or by an opened `java.lang.invoke`.
+///
+/// Fory's mode for Android needs neither, but it cannot read all released bytes and changes some values.
+final class JdkAccess {
+    private static final String PROBLEM = "HYP-WIRE-008 this JVM denies sun.misc.Unsafe, without which records,"
+            + " collections and most other values cannot be sent, read or copied; start Java with"
+            + " --sun-misc-unsafe-memory-access=allow, or with --add-opens=java.base/java.lang.invoke="
+            + Optional.ofNullable(StringEncodingUtils.class.getModule().getName())
+                    .orElse("ALL-UNNAMED");
+
+    /// The last JDK that is known to allow `sun.misc.Unsafe` without a flag.
+    private static final int ALLOWING_JDK = 25;
+
+    private JdkAccess() {}
+
+    /// Holds the outcome of the first attempt; a class that has failed to initialize stays unusable.
+    private static final class Probe {
+        static final @Nullable LinkageError FAILURE = run();
+
+        private static @Nullable LinkageError run() {
+            try {
+                var _ = StringEncodingUtils.isLatin(new char[Long.BYTES]);
+                return null;
+            } catch (ExceptionInInitializerError | NoClassDefFoundError e) {
+                return e;
+            }
+        }
+    }
+
+    /// Says at the start which flag is missing. It does not throw, because calls with numbers and texts need no Fory.
+    static void warnIfDenied() {
+        @Nullable String mode = System.getProperty("sun.misc.unsafe.memory.access");
+        // The probe would make the JVM print its own warning for a program that may never need Fory.
+        boolean mayBeDenied = mode == null ? Runtime.version().feature() > ALLOWING_JDK : mode.equals("deny");
+        if (mayBeDenied && Probe.FAILURE != null) {
+            System.getLogger(ForyCodec.class.getName()).log(System.Logger.Level.ERROR, PROBLEM);
+        }
+    }
+
+    /// Refuses to go on without access.
+    ///
+    /// @throws WireException `HYP-WIRE-008`
+    static void require() {
+        if (Probe.FAILURE != null) {
+            throw new WireException(PROBLEM, Probe.FAILURE);
+        }
+    }
+}
