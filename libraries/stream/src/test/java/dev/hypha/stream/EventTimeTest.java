@@ -68,6 +68,28 @@ class EventTimeTest {
         }
     }
 
+    @Test
+    void anInputThatHasPassedTheDueTimeIsToldWhichTimeItMustReach() {
+        StreamProgram program = (in, out) -> in.events("views", View.class)
+                .timedBy(AT, ofSeconds(5))
+                .keyBy(PAGE)
+                .window(Windows.tumbling(ofSeconds(60)))
+                .count("n")
+                .to(out.sink("counts"));
+        try (var job = StreamSimulation.of(program, 1)) {
+            job.send("views", 0, View.of("/a", 1, 1));
+            IntStream.range(0, 4).forEach(partition -> job.send("views", partition, View.of("/a", 1, 61)));
+            job.advance(ofSeconds(1));
+            assertContains(
+                    "has only reached 1970-01-01T00:01:01Z and must reach 1970-01-01T00:01:05Z",
+                    job.progress().explanation());
+
+            IntStream.range(0, 4).forEach(partition -> job.send("views", partition, View.of("/a", 1, 65)));
+            job.advance(ofSeconds(1));
+            assertEquals(List.of(count(0, 1)), job.received("counts"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void emptySilentAndEndedPartitionsDelayWindowsForTheStatedTime(long seed) {

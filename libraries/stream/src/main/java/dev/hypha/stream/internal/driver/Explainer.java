@@ -148,7 +148,7 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
         } else if (due <= seen.eventTime()) {
             return Optional.of("its results are still being computed");
         } else if (seen.holder().isPresent()) {
-            return seen.holder().map(this::holder);
+            return seen.holder().map(holder -> holder(holder, due));
         }
         return Optional.of(
                 plan.inputs().stream().allMatch(InputRules::followsClock)
@@ -157,7 +157,7 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                         : "all inputs are silent, and the program waits for events instead of the clock");
     }
 
-    private String holder(EventClock.Holder holder) {
+    private String holder(EventClock.Holder holder, long due) {
         InputRules input = holder.input();
         String who =
                 holder.partition().map(partition -> partition.name() + " of ").orElse("") + "the "
@@ -172,7 +172,10 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
         String where = holder.time() == Long.MIN_VALUE
                 ? " has had no event yet"
                 : " has only reached " + Instant.ofEpochMilli(holder.latest().time())
-                        + (input.disorder() == 0 ? "" : ", with " + span(input.disorder()) + " allowed for disorder");
+                        + (input.disorder() == 0
+                                ? ""
+                                : " and must reach " + Instant.ofEpochMilli(due).plusMillis(input.disorder())
+                                        + ", with " + span(input.disorder()) + " allowed for disorder");
         long silent = seen.now() - holder.latest().seenAt();
         return who
                 + where
