@@ -89,16 +89,23 @@ const scenarios = {
   },
 
   async stuck() {
-    const path = [link("Shop.checkout is slow"), link("order-1"), link("Deepest running child: Shop.reserve")];
+    const path = [link("Shop.reserve is slow"), link("order-1")];
     await page.goto(address.href);
+    await see("It holds up Shop.checkout, Shop.ship.");
+    assert.equal(await page.getByRole("link", { name: /Shop.(checkout|ship) is slow/ }).count(), 0);
     for (const step of path) await followByKeys(page, step);
     await see("Shop.waitForWarehouse");
     assert.ok(!page.url().includes("token"));
-    await timed("three clicks to the frame", async () => {
+    await timed("two clicks to the frame", async () => {
       await page.goto(address.origin);
       for (const step of path) await step.click();
       await see("Shop.waitForWarehouse");
     });
+    await page.goto(`${address.origin}/#/tasks?function=Shop.checkout`);
+    await link("order-1").click();
+    await page.getByRole("img", { name: "1 succeeded, 1 running" }).waitFor();
+    await link("Deepest running child: Shop.reserve").click();
+    await see("Shop.waitForWarehouse");
     await inspect(page, "stuck");
     await press("Cancel");
     await see("It was cancelled");
@@ -110,13 +117,20 @@ const scenarios = {
     page.on("request", (request) => request.url().startsWith(base) || foreign.push(request.url()));
     const policy = (await page.goto(base + address.hash)).headers()["content-security-policy"];
     assert.ok(policy.startsWith("default-src 'none'") && !policy.includes("unsafe"), policy);
+    // No worker of the shop is broken, so one is made to look avoided.
+    await page.route("**/api/v1/nodes", async (route) => {
+      const json = await (await route.fetch()).json();
+      json.nodes[0].avoidedBy = [{ caller: "shop", function: "a.Shop.charge", reason: "the last one: <img src=x>" }];
+      await route.fulfill({ json });
+    });
     const screens = {
       now: [() => open("Now"), "Shop.charge fails"],
       failed: [() => link("Shop.charge fails").click(), "the latest first"],
       retried: [() => link("order-7").click(), "Attempt 2"],
       tasks: [() => page.keyboard.press("2"), "All 297 of Shop.inventory"],
       task: [() => page.getByRole("table", { name: "Shop.checkout" }).getByText("order-1").click(), "Deepest running child"],
-      nodes: [() => open("Nodes"), "Clients:"],
+      nodes: [() => open("Nodes"), "Avoided nodes"],
+      "failed-on-node": [() => page.getByRole("table", { name: "Failures by node" }).getByText("Shop.charge").first().click(), "was declined"],
       jobs: [() => open("Jobs"), "Submit a job"],
       coordination: [() => open("Coordination"), "shop/<b>stock</b>"],
       dev: [() => open("Dev cluster"), "Kill worker-1"],
@@ -138,6 +152,7 @@ const scenarios = {
     await see("It was cancelled");
     assert.equal(await page.locator("main img").count(), 0);
     assert.deepEqual(foreign, []);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
   },
 
   /** An hour of updates, each as soon as the one before has ended. */

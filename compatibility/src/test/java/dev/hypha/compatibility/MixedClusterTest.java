@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
+import dev.hypha.TaskId;
+import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
 import dev.hypha.compatibility.Program.Running;
@@ -70,6 +72,13 @@ class MixedClusterTest {
             assertEquals(
                     Set.of(new NodeId("released-1")),
                     operator.activity().answered().keySet());
+            for (Answers<?> addition : List.of(
+                    operator.applications(),
+                    operator.waits(),
+                    operator.avoidances(),
+                    operator.fanOut(new TaskId(1, 1)))) {
+                assertTrue(addition.isComplete(), addition::toString);
+            }
             String ended = operator.ended(new EndedQuery("", "", List.of(), 1))
                     .unanswered()
                     .toString();

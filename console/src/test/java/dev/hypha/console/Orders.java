@@ -1,5 +1,10 @@
 package dev.hypha.console;
 
+import dev.hypha.DistributedRuntime;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.TaskLog;
@@ -10,11 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 /// The functions that the tests submit.
 final class Orders {
     static final AtomicInteger COUNTED = new AtomicInteger();
+    static final AtomicReference<String> WITHOUT_PAPER = new AtomicReference<>("");
 
     sealed interface Way permits Post, Bike {}
 
@@ -67,6 +74,45 @@ final class Orders {
     static void fail(int lines) {
         IntStream.rangeClosed(1, lines).forEach(line -> TaskLog.append("INFO", () -> "line " + line));
         throw new IllegalStateException("out of stock");
+    }
+
+    /// Five calls succeed, two fail, one is cancelled, three run, and four find no slot.
+    @DistributedFunction(name = "fanOut")
+    static void fanOut(String narrowNode) throws InterruptedException {
+        DistributedRuntime runtime = TaskContext.current().runtime();
+        for (int i = 0; i < 5; i++) {
+            runtime.spawn(OrdersCalls.add(i, 1)).join();
+        }
+        for (int i = 0; i < 2; i++) {
+            var _ = runtime.spawn(OrdersCalls.fail(0).retrying(RetryPolicy.upTo(2)))
+                    .outcome();
+        }
+        JoinHandle<Void> cancelled = runtime.spawn(OrdersCalls.hang());
+        cancelled.cancel();
+        var _ = cancelled.outcome();
+        IntStream.range(0, 7)
+                .mapToObj(_ -> runtime.spawn(OrdersCalls.hang().on(Placement.onNode(new NodeId(narrowNode)))))
+                .toList()
+                .getFirst()
+                .join();
+    }
+
+    @DistributedFunction(name = "print", idempotent = true)
+    static void print() {
+        if (TaskContext.current().node().name().equals(WITHOUT_PAPER.get())) {
+            throw new IllegalStateException("no paper");
+        }
+    }
+
+    @DistributedFunction(name = "chatter")
+    static void chatter() {
+        TaskLog.append("INFO", () -> "a line");
+    }
+
+    @DistributedFunction(name = "longReport")
+    static void longReport() throws InterruptedException {
+        TaskLog.append("INFO", () -> "begins");
+        TaskContext.current().runtime().spawn(OrdersCalls.chatter()).join();
     }
 
     @DistributedFunction(name = "salaries")

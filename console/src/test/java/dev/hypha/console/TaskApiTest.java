@@ -2,14 +2,19 @@ package dev.hypha.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
 import dev.hypha.Taint;
+import dev.hypha.Toleration;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.core.NodeOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
@@ -18,12 +23,16 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -65,8 +74,11 @@ class TaskApiTest {
 
     /// Starts a node that only gets the calls that name it.
     private static ClusterRuntime another(String name) throws Exception {
-        ClusterRuntime node = joining()
-                .node(name)
+        return another(name, joining());
+    }
+
+    private static ClusterRuntime another(String name, ClusterRuntimeBuilder builder) throws Exception {
+        ClusterRuntime node = builder.node(name)
                 .taint(Taint.noSchedule("own"))
                 .listen("tcp://127.0.0.1:0")
                 .start();
@@ -222,6 +234,121 @@ class TaskApiTest {
             assertEquals("line 80", log.at("/lines/48/text").asText());
             assertTrue(log.at("/lines/49/text").asText().contains("Orders.fail"));
         }
+    }
+
+    @Test
+    void aFrequentFunctionDoesNotDisplaceARareOne() throws Exception {
+        try (ClusterRuntime node = another("chatty")) {
+            Placement there = Placement.onNode(node.self().id());
+            JoinHandle<Void> rare = runtime.spawn(OrdersCalls.longReport().on(there));
+            rare.join();
+            for (JoinHandle<Void> each : IntStream.range(0, 1_500)
+                    .mapToObj(_ -> runtime.spawn(OrdersCalls.chatter().on(there)))
+                    .toList()) {
+                each.join();
+            }
+
+            assertEquals(
+                    "succeeded",
+                    api.get("tasks/" + rare.id()).ok().get("outcome").asText());
+            assertEquals(
+                    1_000, api.get("ended-tasks?node=chatty").ok().get("total").asInt());
+        }
+    }
+
+    @Test
+    void theCallsOfATaskAreCountedWhileItRunsAndAfterwards() throws Exception {
+        try (ClusterRuntime narrow = another("narrow", joining().options(NodeOptions.DEFAULT.withConcurrency(3)))) {
+            JoinHandle<Void> parent =
+                    runtime.spawn(OrdersCalls.fanOut(narrow.self().id().name()));
+            String task = "tasks/" + parent.id();
+
+            JsonNode live = api.await(task, answer -> counts(answer.json()).equals(List.of(15, 5, 2, 1, 3, 4)))
+                    .ok();
+            assertEquals(
+                    "threw",
+                    api.get("tasks/" + live.at("/children/lastFailed").asText())
+                            .ok()
+                            .get("outcome")
+                            .asText());
+            assertEquals(
+                    15,
+                    runtime.operator()
+                            .fanOut(parent.id())
+                            .answered()
+                            .get(worker.self().id())
+                            .total());
+
+            // The parent is as slow as its children, and has no finding of its own.
+            JsonNode now = api.await("overview", answer -> answer.text().contains("It holds up fanOut."))
+                    .ok();
+            assertFalse(now.toString().contains("fanOut may be slow"), now::toString);
+
+            parent.cancel();
+            assertEquals(
+                    List.of(15, 5, 2, 8, 0, 0),
+                    counts(api.awaitState(task, "ended").ok()));
+        }
+    }
+
+    private static List<Integer> counts(JsonNode task) {
+        return Stream.of("total", "succeeded", "failed", "cancelled", "running", "waiting")
+                .map(field -> task.path("children").path(field).asInt())
+                .toList();
+    }
+
+    @Test
+    void aNodeShowsItsFailuresAndItsVersionAlsoAfterARestart() throws Exception {
+        try (ClusterRuntime node = another("edited", joining().applicationVersion("1.0"))) {
+            for (int i = 0; i < 3; i++) {
+                runtime.spawn(OrdersCalls.fail(0)
+                                .on(Placement.onNode(node.self().id())))
+                        .outcome();
+            }
+            JsonNode row = awaitNode(
+                    "edited", it -> it.at("/failures/0/failedRecently").asInt() == 3);
+
+            assertEquals("fail", row.at("/failures/0/function").asText());
+            assertTrue(row.at("/failures/0/latest").asText().contains("out of stock"), row::toString);
+            assertEquals("1.0", row.at("/application/version").asText());
+        }
+        try (ClusterRuntime _ = another("edited", joining().applicationVersion("1.1"))) {
+            awaitNode("edited", it -> it.at("/application/version").asText().equals("1.1"));
+        }
+    }
+
+    @Test
+    void anAvoidedNodeIsShownUntilItRecovers() throws Exception {
+        try (ClusterRuntime _ = another("printer")) {
+            Call<Void> print = OrdersCalls.print()
+                    .on(Placement.ANY.tolerating(Toleration.everything()))
+                    .retrying(RetryPolicy.upTo(2));
+            Orders.WITHOUT_PAPER.set("printer");
+            while (!api.get("overview").text().contains("printer is avoided")) {
+                runtime.spawn(print).join();
+            }
+
+            JsonNode avoidance = awaitNode("printer", _ -> true).at("/avoidedBy/0");
+            assertEquals(runtime.self().id().name(), avoidance.get("caller").asText());
+            assertEquals("print", avoidance.get("function").asText());
+            assertTrue(avoidance.get("reason").asText().contains("no paper"), avoidance::toString);
+
+            Orders.WITHOUT_PAPER.set("");
+            while (api.get("overview").text().contains("printer is avoided")) {
+                runtime.spawn(print).join();
+            }
+        }
+    }
+
+    private static JsonNode awaitNode(String name, Predicate<JsonNode> condition) throws Exception {
+        Function<Client.Answer, Optional<JsonNode>> find = answer -> answer.ok()
+                .get("nodes")
+                .valueStream()
+                .filter(row -> row.get("name").asText().equals(name))
+                .filter(condition)
+                .findAny();
+        return find.apply(api.await("nodes", answer -> find.apply(answer).isPresent()))
+                .orElseThrow();
     }
 
     @Test

@@ -8,7 +8,9 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
@@ -114,6 +116,23 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.describe", idempotent = true)
     TaskReport describe(TaskId id) {
         return started().inspection().describe(id);
+    }
+
+    /// Counts the calls that a task has spawned.
+    ///
+    /// @param id the task
+    /// @return empty if it has spawned none here
+    @DistributedFunction(name = "dev.hypha.cluster.fan-out", idempotent = true)
+    Optional<FanOut> fanOut(TaskId id) {
+        return started().inspection().fanOut(id);
+    }
+
+    /// Returns what the node's tasks wait for.
+    ///
+    /// @return the functions with a task that waits for calls, by name
+    @DistributedFunction(name = "dev.hypha.cluster.waits", idempotent = true)
+    Map<String, FunctionWaits> waits() {
+        return started().inspection().waits();
     }
 
     /// Explains why a task runs or waits, and why it is on its node.

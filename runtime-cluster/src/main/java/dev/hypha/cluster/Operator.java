@@ -15,7 +15,9 @@ import dev.hypha.Toleration;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTask;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
@@ -206,6 +208,33 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<TaskReport> describe(TaskId id) throws InterruptedException {
         return ask(OperationsCalls.describe(id), workers()).that(TaskReport::isKnown);
+    }
+
+    /// Counts the calls that a task has spawned, while it runs and as long as its node remembers it. It needs the
+    /// permission `read-state`.
+    ///
+    /// ```java
+    /// runtime.operator().fanOut(report.id()).answered().values().stream().findAny()
+    ///         .ifPresent(calls -> System.out.println(calls.succeeded() + " of " + calls.total()));
+    /// ```
+    ///
+    /// @param id the task
+    /// @return at most one answer, for the latest attempt that spawned calls; older nodes are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<FanOut> fanOut(TaskId id) throws InterruptedException {
+        Answers<FanOut> all = ask(OperationsCalls.fanOut(id), workers())
+                .withoutOlder()
+                .that(Optional::isPresent)
+                .map(Optional::orElseThrow);
+        return all.that(each -> all.answered().values().stream().noneMatch(other -> other.attempt() > each.attempt()));
+    }
+
+    /// Returns what the tasks of all nodes wait for. It needs the permission `read-state`.
+    ///
+    /// @return the functions with a task that waits for calls, by name; nodes of older versions are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<Map<String, FunctionWaits>> waits() throws InterruptedException {
+        return ask(OperationsCalls.waits(), workers()).withoutOlder();
     }
 
     /// Explains why a task runs or waits, and why it is on its node, according to the nodes that know it. It

@@ -6,6 +6,7 @@ import dev.hypha.core.internal.frames.Demands;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -20,6 +21,7 @@ final class Family {
     private static final int CHILDREN_LISTED_MAX = 100;
 
     private @Nullable SpawnedCall<?> first;
+    private @Nullable ChildCounts counts;
     private boolean ended;
     private boolean requested;
     private KeyedOutcomes.@Nullable Keyed keyed;
@@ -86,6 +88,10 @@ final class Family {
             first.previousSibling = child;
         }
         first = child;
+        if (counts == null) {
+            counts = new ChildCounts();
+        }
+        counts.spawned();
         return true;
     }
 
@@ -104,6 +110,7 @@ final class Family {
         }
         child.nextSibling = null;
         child.previousSibling = null;
+        Objects.requireNonNull(counts).ended(child);
     }
 
     /// The calls that wait for the outcome of this one, if it has an idempotency key.
@@ -264,6 +271,17 @@ final class Family {
                         new TaskDetails.Child(each.id(), each.call().function().name()))
                 .toList();
         return new TaskDetails.Kin(Optional.empty(), some, children.size());
+    }
+
+    synchronized boolean hasChildren() {
+        return first != null;
+    }
+
+    /// Counts the children, if there were any.
+    ///
+    /// @param hasEnded whether the parent has ended, which cancels the unfinished ones
+    synchronized Optional<FanOut> fanOut(int attempt, boolean hasEnded) {
+        return Optional.ofNullable(counts).map(it -> it.with(hasEnded ? List.of() : snapshot(), attempt));
     }
 
     void onRequest(Runnable action, Lifecycle parent) {

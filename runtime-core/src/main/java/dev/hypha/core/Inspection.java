@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -166,6 +167,18 @@ public final class Inspection {
                 .toList();
     }
 
+    /// What the tasks here wait for.
+    ///
+    /// @return the functions with a task that waits for calls, by name
+    public Map<String, FunctionWaits> waits() {
+        Map<String, FunctionWaits> waits = new HashMap<>();
+        node.executions().all().stream()
+                .filter(Execution::isStarted)
+                .collect(Collectors.groupingBy(each -> each.function().name()))
+                .forEach((name, started) -> FunctionWaits.of(started).ifPresent(it -> waits.put(name, it)));
+        return waits;
+    }
+
     // ---- ended tasks
 
     /// Makes the node remember a bounded number of ended tasks from now on. All nodes of clusters do this.
@@ -249,6 +262,16 @@ public final class Inspection {
     /// @return an empty report if the task is not known
     public TaskReport describe(TaskId id) {
         return new TaskReport(find(id).map(Execution::details), findSpawned(id).map(SpawnedCall::details));
+    }
+
+    /// Counts the calls that a task has spawned.
+    ///
+    /// @param id the task
+    /// @return empty if the task has spawned none here, or is neither here nor remembered
+    public Optional<FanOut> fanOut(TaskId id) {
+        return find(id).flatMap(execution -> Optional.ofNullable(execution.familyOrNull())
+                        .flatMap(family -> family.fanOut(execution.attempt(), execution.hasEnded())))
+                .or(() -> node.history().fanOutOf(id));
     }
 
     /// Explains why a task waits, and why it was placed where it is.

@@ -5,11 +5,9 @@ import dev.hypha.TaskId;
 import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's bounded memory of ended tasks. Thread-safe.
 ///
-/// There are three rings, so that frequent tasks cannot displace rare ones: failures, tasks that ran long or logged
-/// something, and all others. Of the others only the first few of each tick are kept. So a node that runs a million
-/// short calls a second only counts nearly all of them, without a lock and without an allocation.
+/// There are four rings, so that frequent tasks cannot displace rare ones: failures, long tasks, tasks that took a
+/// noticeable time or logged something, and all others. Of the others only the first few of each tick are kept. So a
+/// node that runs a million short calls a second only counts nearly all of them, without a lock and without an
+/// allocation.
 final class TaskHistory {
     static final int RING_SIZE = 1_000;
     private static final int SHORT_TASKS_PER_TICK = 50;
-    private static final long LONG_MILLIS = 100;
+    private static final long NOTABLE_MILLIS = 100;
+    private static final long LONG_MILLIS = 10_000;
     private static final int TIMES_KEPT = 32;
 
-    private final Deque<Kept> failures = new ArrayDeque<>();
-    private final Deque<Kept> notable = new ArrayDeque<>();
-    private final Deque<Kept> others = new ArrayDeque<>();
+    private final FairRing<Kept> failures = new FairRing<>(RING_SIZE);
+    private final FairRing<Kept> longOnes = new FairRing<>(RING_SIZE);
+    private final FairRing<Kept> notable = new FairRing<>(RING_SIZE);
+    private final FairRing<Kept> others = new FairRing<>(RING_SIZE);
     private final Map<String, Totals> totals = new HashMap<>();
     private final LongAdder onlyCounted = new LongAdder();
     private long recorded;
@@ -38,7 +39,7 @@ final class TaskHistory {
     /// Threads may lose each other's decrements, which only keeps a few tasks more.
     private int shortTasksLeft = SHORT_TASKS_PER_TICK;
 
-    private record Kept(EndedTask task, @Nullable TaskLog log) {
+    private record Kept(EndedTask task, @Nullable TaskLog log, Optional<FanOut> fanOut) {
         TaskPast past() {
             return new TaskPast(List.of(task), List.of(), 0).followedBy(log == null ? TaskPast.NONE : log.past());
         }
@@ -70,12 +71,17 @@ final class TaskHistory {
         if (execution.isUngated()) {
             return; // a request of an operator
         }
-        boolean isNotable = execution.runMillis() >= LONG_MILLIS || TaskLog.of(execution) != null;
+        boolean isNotable = execution.runMillis() >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
         if (failure == null && !isNotable && shortTasksLeft <= 0) {
             onlyCounted.increment();
         } else if (!isRefusal(failure)
                 && !FunctionInfo.isInternal(execution.function().name())) {
-            keep(new Kept(EndedTask.of(execution, failure), log(execution, failure)), isNotable, execution.runMillis());
+            Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
+                    .flatMap(family -> family.fanOut(execution.attempt(), true));
+            keep(
+                    new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut),
+                    isNotable,
+                    execution.runMillis());
         }
     }
 
@@ -104,20 +110,15 @@ final class TaskHistory {
         recorded++;
         if (EndedTask.isFailure(kind)) {
             function.failed++;
-            add(failures, kept);
+            failures.add(kept.task().function(), kept);
+        } else if (runMillis >= LONG_MILLIS) {
+            longOnes.add(kept.task().function(), kept);
         } else if (isNotable) {
-            add(notable, kept);
+            notable.add(kept.task().function(), kept);
         } else {
             shortTasksLeft--;
-            add(others, kept);
+            others.add(kept.task().function(), kept);
         }
-    }
-
-    private static void add(Deque<Kept> ring, Kept kept) {
-        if (ring.size() == RING_SIZE) {
-            ring.remove();
-        }
-        ring.add(kept);
     }
 
     // ---- reading; event loops need the lock too, so it is held only for copying
@@ -128,9 +129,8 @@ final class TaskHistory {
     }
 
     private synchronized List<Kept> all() {
-        List<Kept> all = new ArrayList<>(failures);
-        all.addAll(notable);
-        all.addAll(others);
+        List<Kept> all = new ArrayList<>();
+        List.of(failures, longOnes, notable, others).forEach(ring -> ring.copyTo(all));
         return all;
     }
 
@@ -157,13 +157,21 @@ final class TaskHistory {
                 .reduce(TaskPast.NONE, TaskPast::followedBy);
     }
 
+    /// The children of the last attempt that has ended here.
+    Optional<FanOut> fanOutOf(TaskId id) {
+        return all().stream()
+                .filter(kept -> kept.task().id().equals(id))
+                .max(Comparator.comparingInt(kept -> kept.task().attempt()))
+                .flatMap(Kept::fanOut);
+    }
+
     /// Summarizes the ended tasks of each function.
     Map<String, FunctionActivity.Ended> functions() {
         Map<String, FunctionActivity.Ended> functions = new HashMap<>();
-        List<Kept> failed;
+        List<Kept> failed = new ArrayList<>();
         synchronized (this) {
             totals.forEach((name, each) -> functions.put(name, each.summary()));
-            failed = List.copyOf(failures);
+            failures.copyTo(failed);
         }
         Instant since = Instant.now().minus(FunctionActivity.RECENT);
         failed.stream()

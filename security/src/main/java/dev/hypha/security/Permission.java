@@ -35,6 +35,8 @@ public enum Permission {
             entry("dev.hypha.cluster.find", READ_STATE),
             entry("dev.hypha.cluster.names", READ_STATE),
             entry("dev.hypha.cluster.describe", READ_STATE),
+            entry("dev.hypha.cluster.fan-out", READ_STATE),
+            entry("dev.hypha.cluster.waits", READ_STATE),
             entry("dev.hypha.cluster.explain", READ_STATE),
             entry("dev.hypha.cluster.stack", READ_STATE),
             entry("dev.hypha.cluster.functions", READ_STATE),

@@ -96,7 +96,7 @@ class BrowserTest {
 
     @Test
     @Order(2)
-    void threeClicksLeadToTheFrameOfAStuckChild() throws Exception {
+    void twoClicksLeadToTheFrameOfAStuckChild() throws Exception {
         spawnShop();
         run("stuck");
     }

@@ -134,6 +134,7 @@ class RestTest {
                 .asText();
 
         assertEquals("waiting", curl.get(task).get("state").asText());
+        assertEquals(1, curl.get(task).at("/children/succeeded").asInt());
         assertEquals(child, curl.get(task + "/tree").get("deepestRunning").asText());
         assertTrue(curl.get("/tasks/" + child + "/stack").toString().contains("Shop.reserve"));
         assertFalse(curl.get(task + "/explain").at("/placement/verdicts").isEmpty());
@@ -271,6 +272,9 @@ class RestTest {
 
     private static void nodes() throws Exception {
         String node = "/nodes/worker-2";
+        JsonNode workers = curl.get("/nodes");
+        assertTrue(workers.at("/nodes/0/application/code").isTextual(), workers::toString);
+        assertEquals(workers.at("/nodes/0/application"), workers.at("/nodes/1/application"));
         assertEquals(1, curl.post(node + "/cordon").get("taints").size());
         assertEquals(0, curl.post(node + "/uncordon").get("taints").size());
         assertEquals(

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -53,17 +52,17 @@ final class ClusterWatch {
     }
 
     private void followMembers() {
-        Set<NodeId> present = runtime.view().present().stream()
+        Map<NodeId, ClusterNode> present = runtime.view().present().stream()
                 .filter(node -> node.facts().runsCalls())
-                .map(ClusterNode::id)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(ClusterNode::id, node -> node));
         watches.forEach((node, watch) -> {
-            if (!present.contains(node)) {
+            if (!present.containsKey(node) || !watch.follows(present.get(node))) {
                 watch.stop();
+                watches.remove(node);
             }
         });
-        watches.keySet().retainAll(present);
-        present.forEach(node -> watches.computeIfAbsent(node, _ -> new NodeWatch(node, operator, failures)));
+        present.forEach(
+                (node, member) -> watches.computeIfAbsent(node, _ -> new NodeWatch(member, operator, failures)));
     }
 
     private void log(ClusterEvent change) {
@@ -107,7 +106,8 @@ final class ClusterWatch {
         return new WorkerState(
                 member,
                 watch.flatMap(NodeWatch::reading).map(NodeWatch.Reading::activity),
-                watch.flatMap(NodeWatch::silence));
+                watch.flatMap(NodeWatch::silence),
+                watch.map(NodeWatch::details).orElse(WorkerDetails.NONE));
     }
 
     /// Finds a worker by a name that a user has typed.

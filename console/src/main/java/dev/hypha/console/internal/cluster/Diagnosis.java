@@ -1,28 +1,25 @@
 package dev.hypha.console.internal.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.Finding.Severity;
-import dev.hypha.core.FunctionActivity;
-import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.Avoidance;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Decides what is slow, failing or unusual, from the reports of the workers alone. `docs/console.md` lists the rules.
 final class Diagnosis {
-    private static final int TIMES_USUAL = 3;
-    private static final Duration NOTICEABLE = Duration.ofSeconds(2);
-    private static final Duration RESOLUTION = Duration.ofMillis(20);
     private static final Duration CERTIFICATE_WARNING = Duration.ofDays(1);
+    private static final int NAMES_MAX = 3;
     private static final double NEARLY_FULL = 0.9;
-    private static final Pattern PACKAGE = Pattern.compile("(?<!\\S)(?:[a-z]\\w*\\.)++(?=[A-Z][a-z])");
 
     private final List<Finding> findings = new ArrayList<>();
 
@@ -32,12 +29,12 @@ final class Diagnosis {
         Diagnosis diagnosis = new Diagnosis();
         for (WorkerState worker : workers) {
             diagnosis.membership(worker);
+            diagnosis.avoided(worker);
             worker.activity().ifPresent(activity -> diagnosis.process(worker, activity, now));
         }
         diagnosis.versions(workers);
-        WorkerState.functions(workers).entrySet().stream()
-                .filter(each -> !FunctionInfo.isInternal(each.getKey())) // these run as long as their jobs
-                .forEach(each -> diagnosis.function(each.getKey(), each.getValue()));
+        diagnosis.applications(workers);
+        diagnosis.findings.addAll(FunctionDiagnosis.of(workers));
         return diagnosis.findings;
     }
 
@@ -77,6 +74,28 @@ final class Diagnosis {
             }
             case LEFT -> {}
         }
+    }
+
+    private void avoided(WorkerState worker) {
+        List<Avoidance> all = worker.details().avoidances();
+        if (!all.isEmpty()) {
+            Avoidance first = all.getFirst();
+            node(
+                    Severity.FAILING,
+                    worker,
+                    "is avoided",
+                    FunctionDiagnosis.withoutPackages("Calls of " + some(all, Avoidance::function) + " from "
+                            + some(all, each -> each.caller().name()) + " go to other nodes. According to "
+                            + first.caller() + ", " + first.reason()));
+        }
+    }
+
+    /// Lists a few names, as a cluster may have hundreds of callers.
+    private static String some(List<Avoidance> all, Function<Avoidance, String> name) {
+        List<String> names = all.stream().map(name).distinct().sorted().toList();
+        return names.size() <= NAMES_MAX
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_MAX)) + " and " + (names.size() - NAMES_MAX) + " more";
     }
 
     private void process(WorkerState worker, NodeActivity activity, Instant now) {
@@ -126,42 +145,23 @@ final class Diagnosis {
         }
     }
 
-    private static String withoutPackages(String text) {
-        return PACKAGE.matcher(text).replaceAll("");
-    }
-
-    private void function(String name, FunctionActivity activity) {
-        String title = withoutPackages(name);
-        String link = "tasks?function=" + URLEncoder.encode(name, UTF_8);
-        FunctionActivity.Ended ended = activity.ended();
-        ended.lastFailure()
-                .flatMap(task -> task.ending().failure())
-                .ifPresent(failure -> findings.add(new Finding(
-                        Severity.FAILING,
-                        title + " fails",
-                        Finding.text(ended.failedRecently(), "attempt") + " failed in the last "
-                                + Finding.text(FunctionActivity.RECENT) + ". The latest: " + withoutPackages(failure),
-                        link + "&show=failed")));
-        Duration longest = activity.longestRun();
-        if (longest.compareTo(NOTICEABLE) >= 0
-                && longest.compareTo(ended.usual().orElse(Duration.ZERO).multipliedBy(TIMES_USUAL)) > 0) {
-            String comparison = ended.usual()
-                    .map(usual -> "nine of ten take at most " + Finding.text(usual.plus(RESOLUTION)))
-                    .orElse("none has succeeded yet to compare it with");
-            findings.add(new Finding(
-                    Severity.SLOW,
-                    title + (ended.usual().isPresent() ? " is slow" : " may be slow"),
-                    "Its oldest task has run for " + Finding.text(longest) + "; " + comparison + ".",
-                    link));
+    /// Nodes with other functions may belong to another application, so only those with the same are compared.
+    private void applications(List<WorkerState> workers) {
+        Map<Long, Set<String>> byFunctions = new TreeMap<>();
+        for (WorkerState worker : workers) {
+            worker.details()
+                    .application()
+                    .filter(it -> it.code().isPresent())
+                    .ifPresent(it -> byFunctions
+                            .computeIfAbsent(worker.member().facts().fingerprint(), _ -> new TreeSet<>())
+                            .add(it.text()));
         }
-        if (activity.longestWait().compareTo(NOTICEABLE) >= 0) {
-            findings.add(new Finding(
-                    Severity.SLOW,
-                    title + " waits to start",
-                    Finding.text(activity.load().queued(), "task")
-                            + " cannot start yet for lack of a slot, a resource or a node; the oldest has waited for "
-                            + Finding.text(activity.longestWait()) + ".",
-                    link + "&show=queued"));
-        }
+        byFunctions.values().stream()
+                .filter(versions -> versions.size() > 1)
+                .forEach(versions -> findings.add(new Finding(
+                        Severity.UNUSUAL,
+                        "Nodes run different code of the application",
+                        "They have the same functions, and run " + String.join(" and ", versions) + ".",
+                        "nodes")));
     }
 }

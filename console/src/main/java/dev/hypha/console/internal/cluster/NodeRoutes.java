@@ -6,12 +6,15 @@ import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Taint;
+import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.NodeChange;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
+import dev.hypha.core.Avoidance;
+import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
 import dev.hypha.security.Access;
@@ -37,6 +40,9 @@ final class NodeRoutes {
     record NodeList(List<NodeRow> nodes, List<NodeId> clients) {}
 
     /// @param silence why the node does not answer the console
+    /// @param version that of Hypha
+    /// @param failures the functions that have failed there, those with most recent failures first
+    /// @param avoidedBy the callers that send calls of a function elsewhere, because these fail only there
     record NodeRow(
             NodeId name,
             ClusterNode.State state,
@@ -48,7 +54,16 @@ final class NodeRoutes {
             Map<String, String> labels,
             List<String> taints,
             Optional<NodeUsage> usage,
-            Optional<Instant> certificateExpiry) {}
+            Optional<Instant> certificateExpiry,
+            Optional<ApplicationVersion> application,
+            List<NodeFailures> failures,
+            List<Avoidance> avoidedBy) {}
+
+    /// The failed attempts of one function on a node.
+    ///
+    /// @param failed since the node started
+    /// @param latest the code and the message of the latest recent failure
+    record NodeFailures(String function, int failedRecently, long failed, Optional<String> latest) {}
 
     /// @param cpuLoad from 0 to 1
     record NodeUsage(int slots, int slotsTaken, int queued, double cpuLoad, long heapBytes, long heapMaxBytes) {}
@@ -97,7 +112,8 @@ final class NodeRoutes {
                 watch.workers(request.user()).stream()
                         .map(NodeRoutes::row)
                         .sorted(Comparator.comparing((NodeRow row) -> row.state() == ClusterNode.State.ACTIVE
-                                        && row.silence().isEmpty())
+                                        && row.silence().isEmpty()
+                                        && row.avoidedBy().isEmpty())
                                 .thenComparing(NodeRow::name))
                         .toList(),
                 runtime.view().present().stream()
@@ -119,7 +135,28 @@ final class NodeRoutes {
                 member.facts().labels(),
                 taints(member.facts()),
                 worker.activity().map(NodeRoutes::usage),
-                worker.activity().flatMap(NodeActivity::certificateExpiry));
+                worker.activity().flatMap(NodeActivity::certificateExpiry),
+                worker.details().application(),
+                worker.activity().map(NodeRoutes::failures).orElse(List.of()),
+                worker.details().avoidances());
+    }
+
+    private static List<NodeFailures> failures(NodeActivity activity) {
+        return activity.functions().entrySet().stream()
+                .map(each -> failures(each.getKey(), each.getValue().ended()))
+                .filter(each -> each.failed() > 0)
+                .sorted(Comparator.comparingInt(NodeFailures::failedRecently)
+                        .reversed()
+                        .thenComparing(NodeFailures::function))
+                .toList();
+    }
+
+    private static NodeFailures failures(String function, FunctionActivity.Ended ended) {
+        return new NodeFailures(
+                function,
+                ended.failedRecently(),
+                ended.failed(),
+                ended.lastFailure().flatMap(task -> task.ending().failure()));
     }
 
     private static NodeUsage usage(NodeActivity activity) {

@@ -1,12 +1,16 @@
 package dev.hypha.console.internal.cluster;
 
+import dev.hypha.ClusterNode;
 import dev.hypha.NodeId;
 import dev.hypha.cluster.Answers;
+import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.NodeActivity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Asks one worker for its activity each second. Each worker has its own thread, so a silent one delays no other.
 final class NodeWatch {
@@ -17,17 +21,23 @@ final class NodeWatch {
     private static final int PAUSE_PER_ANSWER = 5;
 
     private final NodeId node;
+    private final long incarnation;
     private final Operator operator;
     private final FailureCopies failures;
     private final Thread thread;
     private volatile Optional<Reading> reading = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
+    private volatile WorkerDetails details = WorkerDetails.NONE;
+
+    /// Whether the worker has a version that reports no details.
+    private boolean isOlder;
 
     /// A report of the worker, and the rates since the one before.
     record Reading(NodeActivity activity, long nanos, Series.Sample sample) {}
 
-    NodeWatch(NodeId node, Operator operator, FailureCopies failures) {
-        this.node = node;
+    NodeWatch(ClusterNode member, Operator operator, FailureCopies failures) {
+        this.node = member.id();
+        this.incarnation = member.incarnation();
         this.operator = operator.asking(List.of(node));
         this.failures = failures;
         this.thread = Thread.ofVirtual().name("hypha-console-" + node).start(this::run);
@@ -52,12 +62,46 @@ final class NodeWatch {
     private void ask() throws InterruptedException {
         Answers<NodeActivity> answers = operator.activity();
         long now = System.nanoTime();
+        @Nullable NodeActivity answer = answers.answered().get(node);
+        if (answer != null && !isOlder) {
+            askForDetails(answer); // first, so that no slow function is shown without what it waits for
+        }
         Optional<Reading> before = reading;
         Duration since = Duration.ofNanos(before.map(it -> now - it.nanos()).orElse(0L));
-        reading = Optional.ofNullable(answers.answered().get(node))
+        reading = Optional.ofNullable(answer)
                 .map(activity ->
                         new Reading(activity, now, Series.Sample.of(activity, before.map(Reading::activity), since)));
         silence = Optional.ofNullable(answers.unanswered().get(node)).map(Inquiry::reason);
+    }
+
+    private void askForDetails(NodeActivity activity) throws InterruptedException {
+        Optional<ApplicationVersion> application = details.application();
+        if (application.isEmpty()) {
+            Answers<ApplicationVersion> answers = operator.applications();
+            application = Optional.ofNullable(answers.answered().get(node));
+            isOlder = application.isEmpty() && answers.isComplete();
+        }
+        if (application.isPresent()) {
+            details = new WorkerDetails(
+                    application,
+                    mayHaveSlowParents(activity) ? operator.waits().answered().getOrDefault(node, Map.of()) : Map.of(),
+                    operator.avoidances().answered().getOrDefault(node, List.of()));
+        }
+    }
+
+    private static boolean mayHaveSlowParents(NodeActivity activity) {
+        return activity.functions().values().stream()
+                .anyMatch(function -> function.load().waiting() > 0
+                        && function.longestRun().compareTo(FunctionDiagnosis.NOTICEABLE) >= 0);
+    }
+
+    /// Whether a member is still the process that is watched. A restarted one may run other code.
+    boolean follows(ClusterNode member) {
+        return member.incarnation() == incarnation;
+    }
+
+    WorkerDetails details() {
+        return details;
     }
 
     Optional<Reading> reading() {

@@ -3,6 +3,7 @@ package dev.hypha.console.internal.cluster;
 import dev.hypha.TaskId;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.User;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.SpawnDetails;
 import dev.hypha.core.TaskDetails;
 import dev.hypha.core.TaskInfo;
@@ -19,8 +20,13 @@ import java.util.Optional;
 /// @param reports of the nodes that run it or have spawned it
 /// @param attempts its ended attempts, oldest first
 /// @param submission present if it was submitted at this console
+/// @param fanOut the calls of its latest attempt that has spawned any
 record TaskEvidence(
-        TaskId id, Collection<TaskReport> reports, List<EndedAttempt> attempts, Optional<Submission> submission) {
+        TaskId id,
+        Collection<TaskReport> reports,
+        List<EndedAttempt> attempts,
+        Optional<Submission> submission,
+        Optional<FanOut> fanOut) {
     private record Verdict(
             TaskStatus.State state, String sentence, Optional<OutcomeKind> outcome, Optional<String> failure) {
         Verdict(TaskStatus.State state, String sentence) {
@@ -64,6 +70,9 @@ record TaskEvidence(
                 .or(() -> submission.map(
                         _ -> new Verdict(TaskStatus.State.PENDING, "It was submitted and has not ended.")))
                 .orElseGet(() -> ofAttempt(last.orElseThrow()));
+        int attempt = live.map(it -> it.task().attempt())
+                .or(() -> last.map(EndedAttempt::attempt))
+                .orElse(0);
         return Optional.of(new TaskStatus(
                 id,
                 function.get(),
@@ -79,6 +88,7 @@ record TaskEvidence(
                 live.map(it -> LiveAttempt.of(it.task(), name)),
                 live.map(TaskStatus.TaskTerms::of),
                 attempts,
+                fanOut.filter(it -> it.attempt() >= attempt).map(TaskStatus.TaskChildren::of),
                 unanswered));
     }
 

@@ -8,6 +8,7 @@ import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.Route;
 import dev.hypha.console.spi.User;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.SpawnDetails;
 import dev.hypha.core.TaskPast;
 import dev.hypha.core.TaskReasons;
@@ -62,7 +63,9 @@ final class TaskRoutes {
                         .keyed()
                         .query(EventLog.WAIT)
                         .answers(TaskStatus.class, this::submit),
-                Route.get("/tasks/{id}", "Returns the state of a task, its attempts and its result.")
+                Route.get(
+                                "/tasks/{id}",
+                                "Returns the state of a task, its attempts, the progress of its calls and its result.")
                         .forAnyUser()
                         .query(EventLog.WAIT)
                         .answers(TaskStatus.class, this::status),
@@ -96,7 +99,7 @@ final class TaskRoutes {
         Submission submission =
                 submissions.submit(request.user(), request.body(TaskRequest.class), request.idempotencyKey());
         submission.await(patience);
-        return new TaskEvidence(submission.id(), List.of(), List.of(), Optional.of(submission))
+        return new TaskEvidence(submission.id(), List.of(), List.of(), Optional.of(submission), Optional.empty())
                 .status(request.user(), Optional.empty(), List.of())
                 .orElseThrow();
     }
@@ -123,7 +126,9 @@ final class TaskRoutes {
                 .map(EndedAttempt::of)
                 .sorted(Comparator.comparingInt(EndedAttempt::attempt))
                 .toList();
-        return new TaskEvidence(id, reports, attempts, submission)
+        Optional<FanOut> fanOut =
+                inquiry.ask(operator -> operator.fanOut(id)).values().stream().findAny();
+        return new TaskEvidence(id, reports, attempts, submission, fanOut)
                 .status(request.user(), name, inquiry.unanswered())
                 .orElseThrow(() -> inquiry.unknown(id));
     }

@@ -2,6 +2,7 @@ package dev.hypha.console.internal.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.TaskId;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.TaskDetails;
 import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /// @param current the attempt that runs or waits now
 /// @param terms the options of that attempt
 /// @param attempts the ended attempts that are remembered, oldest first
+/// @param children the calls that its latest attempt has spawned, if there are any
 record TaskStatus(
         TaskId id,
         String function,
@@ -30,6 +32,7 @@ record TaskStatus(
         Optional<LiveAttempt> current,
         Optional<TaskTerms> terms,
         List<EndedAttempt> attempts,
+        Optional<TaskChildren> children,
         List<Unanswered> unanswered) {
     /// The states of [dev.hypha.core.TaskInfo.State], and two more.
     enum State {
@@ -41,6 +44,27 @@ record TaskStatus(
         WAITING,
         STOPPING,
         ENDED
+    }
+
+    /// The numbers of a [FanOut], and their sum.
+    record TaskChildren(
+            long total,
+            long succeeded,
+            long failed,
+            long cancelled,
+            int running,
+            int waiting,
+            Optional<TaskId> lastFailed) {
+        static TaskChildren of(FanOut calls) {
+            return new TaskChildren(
+                    calls.total(),
+                    calls.succeeded(),
+                    calls.failed(),
+                    calls.cancelled(),
+                    calls.running(),
+                    calls.waiting(),
+                    calls.lastFailed());
+        }
     }
 
     /// @param callers the identities on whose behalf it runs

@@ -15,13 +15,28 @@ import java.util.TreeMap;
 /// @param member the worker in the view of the cluster
 /// @param activity its latest report; empty if it is gone, is silent, or has not answered yet
 /// @param silence why it did not answer the latest question
-record WorkerState(ClusterNode member, Optional<NodeActivity> activity, Optional<String> silence) {
+/// @param details what else it has reported
+record WorkerState(
+        ClusterNode member, Optional<NodeActivity> activity, Optional<String> silence, WorkerDetails details) {
     NodeId id() {
         return member.id();
     }
 
     boolean isCordoned() {
         return member.facts().taints().stream().anyMatch(taint -> taint.key().equals(NodeChange.CORDONED));
+    }
+
+    FunctionActivity activityOf(String function) {
+        return activity.map(it -> it.functions().get(function)).orElse(FunctionActivity.NONE);
+    }
+
+    /// The number of recent failures of a function on each worker that has any.
+    static SortedMap<NodeId, Integer> recentFailures(List<WorkerState> workers, String function) {
+        SortedMap<NodeId, Integer> failures = new TreeMap<>();
+        workers.forEach(worker ->
+                failures.put(worker.id(), worker.activityOf(function).ended().failedRecently()));
+        failures.values().removeIf(count -> count == 0);
+        return failures;
     }
 
     /// Adds up the reports of workers for each function.

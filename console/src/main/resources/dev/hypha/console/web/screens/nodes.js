@@ -1,8 +1,10 @@
 // The workers, those that are not active first.
-import { html, useApi, post, withQuery, bytes, count, date, duration, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
+import { html, useApi, post, withQuery, bytes, count, date, duration, short, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
 
-const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
+const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Failed in 5 min", "Application", "Hypha", "Certificate ends", "Actions"];
+const ROWS_MAX = 30;
 const isGone = (node) => node.state === "dead" || node.state === "left";
+const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name, show: "failed" });
 
 export default function Nodes() {
   const points = useApi("metrics").data?.points ?? [];
@@ -14,6 +16,8 @@ export default function Nodes() {
         <${Table} label="Workers" columns=${COLUMNS} rows=${nodes} id=${(it) => it.name} cells=${cells} />
         ${clients.length > 0 && html`<p class="muted">Clients: ${clients.join(", ")}</p>`}
       </section>
+      <${Avoided} nodes=${nodes} />
+      <${Failures} nodes=${nodes} />
       <div class="columns">
         <${Plot} title="Busy processors" points=${points} series=${[{ key: "busyProcessors", label: "all workers" }]} />
         <${Plot} title="Heap" points=${points} format=${bytes} series=${[{ key: "heapBytes", label: "all workers" }]} />
@@ -22,20 +26,59 @@ export default function Nodes() {
 }
 
 function cells(node) {
-  const { name, usage } = node;
+  const { name, usage, application } = node;
+  const failed = node.failures.reduce((sum, it) => sum + it.failedRecently, 0);
   const marks = [...Object.entries(node.labels).map((it) => it.join("=")), ...node.taints];
   const age = Math.max(0, Date.now() - Date.parse(node.started)) / 1000;
   return [
     html`<a href=${withQuery("#/tasks", { node: name })}><b>${name}</b></a><br /><small>${node.endpoints[0]} ${marks.join(" ")}</small>`,
     html`<${Badge} state=${node.state} /> ${node.cordoned && html`<${Badge} state="cordoned" />`}
+      ${node.avoidedBy.length > 0 && html` <${Badge} state="avoided" />`}
       ${node.silence && html` <${Badge} state="silent" /><br /><small>${node.silence}</small>`}`,
     usage && html`${count(usage.slotsTaken)} of ${count(usage.slots)}<br /><small>${count(usage.queued)} queued</small>`,
     usage && `${Math.round(100 * usage.cpuLoad)} %`,
     usage && html`${bytes(usage.heapBytes)}<br /><small>of ${bytes(usage.heapMaxBytes)}</small>`,
+    usage && (failed ? html`<a href=${failedTasks(name)} aria-label="${count(failed)} failed on ${name}">${count(failed)}</a>` : 0),
+    application && html`${application.version ?? application.code}<br /><small>${application.version && application.code}</small>`,
     html`${node.version}<br /><small>started ${duration(age)} ago</small>`,
     usage && (node.certificateExpiry ? date(node.certificateExpiry) : "none reported"),
     !isGone(node) && html`<${Actions} node=${node} />`,
   ];
+}
+
+function Avoided({ nodes }) {
+  const rows = nodes.flatMap((node) => node.avoidedBy.map((it) => ({ ...it, node: node.name })));
+  return rows.length > 0 && html`<section>
+    <h2>Avoided nodes</h2>
+    <p class="muted">These callers send calls elsewhere. They try the node from time to time, and return to it after one success.</p>
+    <${Table} label="Avoided nodes" columns=${["Node", "Function", "Caller", "Reason"]} rows=${rows.slice(0, ROWS_MAX)}
+      cells=${(it) => [
+        html`<b>${it.node}</b>`,
+        html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
+        it.caller,
+        html`<small>${it.reason}</small>`,
+      ]} />
+    ${rows.length > ROWS_MAX && html`<p class="muted">and ${count(rows.length - ROWS_MAX)} more</p>`}
+  </section>`;
+}
+
+/** Tells a node that fails a function from a function that fails everywhere. */
+function Failures({ nodes }) {
+  const rows = nodes.flatMap((node) => node.failures.map((it) => ({ ...it, node: node.name })))
+    .sort((a, b) => b.failedRecently - a.failedRecently || b.failed - a.failed);
+  return rows.length > 0 && html`<section>
+    <h2>Failures by node</h2>
+    <${Table} label="Failures by node" columns=${["Function", "Node", "In 5 min", "Since its start", "Latest"]}
+      rows=${rows.slice(0, ROWS_MAX)} id=${(it) => `${it.node} ${it.function}`}
+      cells=${(it) => [
+        html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
+        it.node,
+        count(it.failedRecently),
+        count(it.failed),
+        it.latest && html`<small>${it.latest}</small>`,
+      ]} />
+    ${rows.length > ROWS_MAX && html`<p class="muted">and ${count(rows.length - ROWS_MAX)} more</p>`}
+  </section>`;
 }
 
 function Actions({ node: { name, cordoned } }) {

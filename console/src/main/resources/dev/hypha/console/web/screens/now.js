@@ -24,7 +24,7 @@ function Findings({ all }) {
   return html`
     <h2>Needs attention</h2>
     <ul class="entries">${all.slice(0, FINDINGS_MAX).map((it) => html`
-      <li key=${it.link + it.severity}>
+      <li key=${it.link + it.title}>
         <${Badge} state=${it.severity} />
         <div><a href="#/${it.link}"><b>${it.title}</b></a><p class="muted">${it.reason}</p></div>
       </li>`)}

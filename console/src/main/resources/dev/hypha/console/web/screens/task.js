@@ -4,6 +4,7 @@ import { Bar, Progress, isFailure } from "./attempts.js";
 
 /** Frames of the JDK and of the runtime, which are dimmed. */
 const FOREIGN_FRAME = /^(java\.|jdk\.|sun\.|(app\/\/)?dev\.hypha\.core\.)/;
+const CHILD_TONES = { succeeded: "good", failed: "bad", cancelled: "plain", running: "busy", waiting: "warn" };
 
 export default function Task({ id }) {
   const url = `tasks/${encodeURIComponent(id)}`;
@@ -41,9 +42,27 @@ function Summary({ url, task, deepest }) {
       ${task.state !== "ended" && html`
         <${Action} danger confirm="Cancel this task and the calls that it has spawned?" run=${() => post(`${url}/cancel`)}>Cancel<//>`}
     </div>
+    ${task.children && html`<${Children} of=${task.children} ended=${task.state === "ended"} />`}
     <${Notice} tone=${isFailure(task.outcome) ? "bad" : "plain"}>${task.failure}<//>
     ${task.result !== null && html`<h2>Result</h2><pre>${JSON.stringify(task.result, null, 2)}</pre>`}
   </section>`;
+}
+
+/** How far the calls are that the task has spawned. */
+function Children({ of: calls, ended }) {
+  const parts = Object.entries(CHILD_TONES).filter(([state]) => calls[state] > 0);
+  const done = calls.total - calls.running - calls.waiting;
+  const label = parts.map(([state]) => `${count(calls[state])} ${state}`).join(", ");
+  return html`<div class="children">
+    <h2>Its calls <small>${count(done)} of ${count(calls.total)} ${ended ? "have ended" : "spawned so far have ended"}</small></h2>
+    <span class="bar" role="img" aria-label=${label}>
+      ${parts.map(([state, tone]) => html`<i class="ran ${tone}" style=${{ width: `${(100 * calls[state]) / calls.total}%` }} />`)}
+    </span>
+    <p class="row">
+      ${parts.map(([state, tone]) => html`<${Badge} tone=${tone} state="${count(calls[state])} ${state}" />`)}
+      ${calls.lastFailed && html`<a href="#/tasks/${calls.lastFailed}">The latest that failed</a>`}
+    </p>
+  </div>`;
 }
 
 function Stack({ url }) {

@@ -73,6 +73,7 @@ class DiagnosisTest {
         return new WorkerState(
                 new ClusterNode(new NodeId("a"), 1, List.of(), NodeFacts.NONE, state),
                 Optional.of(activity),
-                Optional.empty());
+                Optional.empty(),
+                WorkerDetails.NONE);
     }
 }

@@ -1,0 +1,18 @@
+package dev.hypha.console.internal.cluster;
+
+import dev.hypha.cluster.ApplicationVersion;
+import dev.hypha.core.Avoidance;
+import dev.hypha.core.FunctionWaits;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What a worker has reported beside its activity. Workers of older versions report none of it.
+///
+/// @param application which code it runs
+/// @param waits what its functions wait for, by name; asked only while one of them may be slow
+/// @param avoidances the callers that avoid it
+record WorkerDetails(
+        Optional<ApplicationVersion> application, Map<String, FunctionWaits> waits, List<Avoidance> avoidances) {
+    static final WorkerDetails NONE = new WorkerDetails(Optional.empty(), Map.of(), List.of());
+}

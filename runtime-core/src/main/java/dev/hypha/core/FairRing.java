@@ -1,0 +1,41 @@
+package dev.hypha.core;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A bounded memory that its functions share. When it is full, a function that has more than its share loses its
+/// oldest entry, so a frequent function cannot displace a rare one. Not thread-safe.
+///
+/// @param <E> an entry
+final class FairRing<E> {
+    private final int capacity;
+    private final Map<String, Deque<E>> byFunction = new HashMap<>();
+    private int size;
+
+    FairRing(int capacity) {
+        this.capacity = capacity;
+    }
+
+    void add(String function, E entry) {
+        Deque<E> own = byFunction.computeIfAbsent(function, _ -> new ArrayDeque<>());
+        own.add(entry);
+        if (size < capacity) {
+            size++;
+        } else if (own.size() > capacity / byFunction.size()) {
+            own.remove();
+        } else {
+            Collections.max(byFunction.values(), Comparator.comparingInt(Deque::size))
+                    .remove();
+        }
+    }
+
+    /// Adds all entries to a list; those of each function oldest first.
+    void copyTo(List<E> list) {
+        byFunction.values().forEach(list::addAll);
+    }
+}
