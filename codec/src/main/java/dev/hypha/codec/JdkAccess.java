@@ -22,14 +22,14 @@ final class JdkAccess {
 
     /// Holds the outcome of the first attempt; a class that has failed to initialize stays unusable.
     private static final class Probe {
-        static final @Nullable LinkageError FAILURE = run();
+        static final boolean DENIED = isDenied();
 
-        private static @Nullable LinkageError run() {
+        private static boolean isDenied() {
             try {
                 var _ = StringEncodingUtils.isLatin(new char[Long.BYTES]);
-                return null;
+                return false;
             } catch (ExceptionInInitializerError | NoClassDefFoundError e) {
-                return e;
+                return true;
             }
         }
     }
@@ -39,7 +39,7 @@ final class JdkAccess {
         @Nullable String mode = System.getProperty("sun.misc.unsafe.memory.access");
         // The probe would make the JVM print its own warning for a program that may never need Fory.
         boolean mayBeDenied = mode == null ? Runtime.version().feature() > ALLOWING_JDK : mode.equals("deny");
-        if (mayBeDenied && Probe.FAILURE != null) {
+        if (mayBeDenied && Probe.DENIED) {
             System.getLogger(ForyCodec.class.getName()).log(System.Logger.Level.ERROR, PROBLEM);
         }
     }
@@ -48,8 +48,8 @@ final class JdkAccess {
     ///
     /// @throws WireException `HYP-WIRE-008`
     static void require() {
-        if (Probe.FAILURE != null) {
-            throw new WireException(PROBLEM, Probe.FAILURE);
+        if (Probe.DENIED) {
+            throw new WireException(PROBLEM);
         }
     }
 }

@@ -292,7 +292,7 @@ class TaskApiTest {
     }
 
     private static List<Integer> counts(JsonNode task) {
-        return Stream.of("total", "succeeded", "failed", "cancelled", "running", "waiting")
+        return Stream.of("total", "succeeded", "failed", "cancelled", "running", "queued")
                 .map(field -> task.path("children").path(field).asInt())
                 .toList();
     }

@@ -26,7 +26,7 @@ final class FairRing<E> {
         own.add(entry);
         if (size < capacity) {
             size++;
-        } else if (own.size() > capacity / byFunction.size()) {
+        } else if (own.size() > Math.max(1, capacity / byFunction.size())) {
             own.remove();
         } else {
             Collections.max(byFunction.values(), Comparator.comparingInt(Deque::size))

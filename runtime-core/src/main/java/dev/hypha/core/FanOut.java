@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param failed the calls that have ended with any other outcome than a result or a cancellation
 /// @param cancelled the calls that were cancelled, also by the end of the parent
 /// @param running the calls whose functions run, including those that wait for calls of their own
-/// @param waiting the calls that wait for a node, a slot, resources or their next attempt
+/// @param queued the calls that wait for a node, a slot, resources or their next attempt
 /// @param lastFailed the latest of the failed calls
 public record FanOut(
         int attempt,
@@ -19,12 +19,12 @@ public record FanOut(
         long failed,
         long cancelled,
         int running,
-        int waiting,
+        int queued,
         Optional<TaskId> lastFailed) {
     /// The number of all calls that were spawned so far.
     ///
     /// @return the sum of the five numbers
     public long total() {
-        return succeeded + failed + cancelled + running + waiting;
+        return succeeded + failed + cancelled + running + queued;
     }
 }

@@ -53,7 +53,7 @@ record TaskStatus(
             long failed,
             long cancelled,
             int running,
-            int waiting,
+            int queued,
             Optional<TaskId> lastFailed) {
         static TaskChildren of(FanOut calls) {
             return new TaskChildren(
@@ -62,7 +62,7 @@ record TaskStatus(
                     calls.failed(),
                     calls.cancelled(),
                     calls.running(),
-                    calls.waiting(),
+                    calls.queued(),
                     calls.lastFailed());
         }
     }

@@ -1,7 +1,7 @@
 // The workers, those that are not active first.
 import { html, useApi, post, withQuery, bytes, count, date, duration, short, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
 
-const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Failed in 5 min", "Application", "Hypha", "Certificate ends", "Actions"];
+const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
 const ROWS_MAX = 30;
 const isGone = (node) => node.state === "dead" || node.state === "left";
 const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name, show: "failed" });
@@ -34,13 +34,13 @@ function cells(node) {
     html`<a href=${withQuery("#/tasks", { node: name })}><b>${name}</b></a><br /><small>${node.endpoints[0]} ${marks.join(" ")}</small>`,
     html`<${Badge} state=${node.state} /> ${node.cordoned && html`<${Badge} state="cordoned" />`}
       ${node.avoidedBy.length > 0 && html` <${Badge} state="avoided" />`}
-      ${node.silence && html` <${Badge} state="silent" /><br /><small>${node.silence}</small>`}`,
+      ${node.silence && html` <${Badge} state="silent" /><br /><small>${node.silence}</small>`}
+      ${failed > 0 && html`<br /><small><a href=${failedTasks(name)}>${count(failed)} failed in 5 min</a></small>`}`,
     usage && html`${count(usage.slotsTaken)} of ${count(usage.slots)}<br /><small>${count(usage.queued)} queued</small>`,
     usage && `${Math.round(100 * usage.cpuLoad)} %`,
     usage && html`${bytes(usage.heapBytes)}<br /><small>of ${bytes(usage.heapMaxBytes)}</small>`,
-    usage && (failed ? html`<a href=${failedTasks(name)} aria-label="${count(failed)} failed on ${name}">${count(failed)}</a>` : 0),
-    application && html`${application.version ?? application.code}<br /><small>${application.version && application.code}</small>`,
-    html`${node.version}<br /><small>started ${duration(age)} ago</small>`,
+    html`${application?.version ?? application?.code} <small>${application?.version && application.code}</small>
+      <div><small>Hypha ${node.version}<br />started ${duration(age)} ago</small></div>`,
     usage && (node.certificateExpiry ? date(node.certificateExpiry) : "none reported"),
     !isGone(node) && html`<${Actions} node=${node} />`,
   ];
@@ -51,10 +51,10 @@ function Avoided({ nodes }) {
   return rows.length > 0 && html`<section>
     <h2>Avoided nodes</h2>
     <p class="muted">These callers send calls elsewhere. They try the node from time to time, and return to it after one success.</p>
-    <${Table} label="Avoided nodes" columns=${["Node", "Function", "Caller", "Reason"]} rows=${rows.slice(0, ROWS_MAX)}
+    <${Table} label="Avoided nodes" layout="reasons" columns=${["Function", "Node", "Caller", "Reason"]} rows=${rows.slice(0, ROWS_MAX)}
       cells=${(it) => [
-        html`<b>${it.node}</b>`,
         html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,
+        html`<b>${it.node}</b>`,
         it.caller,
         html`<small>${it.reason}</small>`,
       ]} />
@@ -68,7 +68,7 @@ function Failures({ nodes }) {
     .sort((a, b) => b.failedRecently - a.failedRecently || b.failed - a.failed);
   return rows.length > 0 && html`<section>
     <h2>Failures by node</h2>
-    <${Table} label="Failures by node" columns=${["Function", "Node", "In 5 min", "Since its start", "Latest"]}
+    <${Table} label="Failures by node" layout="reasons" columns=${["Function", "Node", "In 5 min", "Since its start", "Latest"]}
       rows=${rows.slice(0, ROWS_MAX)} id=${(it) => `${it.node} ${it.function}`}
       cells=${(it) => [
         html`<a href=${failedTasks(it.node, it.function)} title=${it.function}>${short(it.function)}</a>`,

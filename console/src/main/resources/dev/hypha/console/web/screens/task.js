@@ -4,7 +4,7 @@ import { Bar, Progress, isFailure } from "./attempts.js";
 
 /** Frames of the JDK and of the runtime, which are dimmed. */
 const FOREIGN_FRAME = /^(java\.|jdk\.|sun\.|(app\/\/)?dev\.hypha\.core\.)/;
-const CHILD_TONES = { succeeded: "good", failed: "bad", cancelled: "plain", running: "busy", waiting: "warn" };
+const CHILD_TONES = { succeeded: "good", failed: "bad", cancelled: "plain", running: "busy", queued: "warn" };
 
 export default function Task({ id }) {
   const url = `tasks/${encodeURIComponent(id)}`;
@@ -51,7 +51,7 @@ function Summary({ url, task, deepest }) {
 /** How far the calls are that the task has spawned. */
 function Children({ of: calls, ended }) {
   const parts = Object.entries(CHILD_TONES).filter(([state]) => calls[state] > 0);
-  const done = calls.total - calls.running - calls.waiting;
+  const done = calls.total - calls.running - calls.queued;
   const label = parts.map(([state]) => `${count(calls[state])} ${state}`).join(", ");
   return html`<div class="children">
     <h2>Its calls <small>${count(done)} of ${count(calls.total)} ${ended ? "have ended" : "spawned so far have ended"}</small></h2>
