@@ -273,15 +273,11 @@ final class Family {
         return new TaskDetails.Kin(Optional.empty(), some, children.size());
     }
 
-    synchronized boolean hasChildren() {
-        return first != null;
-    }
-
     /// Counts the children, if there were any.
     ///
     /// @param hasEnded whether the parent has ended, which cancels the unfinished ones
     synchronized Optional<FanOut> fanOut(int attempt, boolean hasEnded) {
-        return Optional.ofNullable(counts).map(it -> it.with(hasEnded ? List.of() : snapshot(), attempt));
+        return Optional.ofNullable(counts).map(it -> it.with(hasEnded ? List.of() : children(), attempt));
     }
 
     void onRequest(Runnable action, Lifecycle parent) {
