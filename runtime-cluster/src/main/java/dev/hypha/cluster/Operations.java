@@ -8,7 +8,9 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
+import dev.hypha.core.FanOut;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
@@ -23,12 +25,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The functions with which operators inspect and control a node from any other node. They are ordinary functions,
 /// under the same authorization. Every worker binds them.
 final class Operations {
+    private final CompletableFuture<ApplicationVersion> application;
     private volatile @Nullable ClusterRuntime runtime;
+
+    Operations(CompletableFuture<ApplicationVersion> application) {
+        this.application = application;
+    }
 
     void operateOn(ClusterRuntime operated) {
         runtime = operated;
@@ -66,6 +74,14 @@ final class Operations {
         return started().inspection().avoidances();
     }
 
+    /// Returns which code of the application the node runs.
+    ///
+    /// @return its version and checksum
+    @DistributedFunction(name = "dev.hypha.cluster.application", idempotent = true)
+    ApplicationVersion application() {
+        return application.join();
+    }
+
     /// Returns the tasks of the node.
     ///
     /// @param query selects the tasks
@@ -100,6 +116,23 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.describe", idempotent = true)
     TaskReport describe(TaskId id) {
         return started().inspection().describe(id);
+    }
+
+    /// Counts the calls that a task has spawned.
+    ///
+    /// @param id the task
+    /// @return empty if it has spawned none here
+    @DistributedFunction(name = "dev.hypha.cluster.fan-out", idempotent = true)
+    Optional<FanOut> fanOut(TaskId id) {
+        return started().inspection().fanOut(id);
+    }
+
+    /// Returns what the node's tasks wait for.
+    ///
+    /// @return the functions with a task that waits for calls, by name
+    @DistributedFunction(name = "dev.hypha.cluster.waits", idempotent = true)
+    Map<String, FunctionWaits> waits() {
+        return started().inspection().waits();
     }
 
     /// Explains why a task runs or waits, and why it is on its node.
