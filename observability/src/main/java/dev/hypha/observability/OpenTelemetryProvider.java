@@ -1,5 +1,6 @@
 package dev.hypha.observability;
 
+import dev.hypha.observability.internal.GlobalTelemetry;
 import dev.hypha.spi.RuntimeListener;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class OpenTelemetryProvider implements RuntimeListener.Provider {
             throw new IllegalArgumentException(
                     "HYP-CONF-002 " + KEY + " must be one of global, sdk, off, was '" + chosen + "'");
         }
-        return chosen.equals(GLOBAL) && GlobalOpenTelemetry.isSet()
+        return chosen.equals(GLOBAL) && GlobalTelemetry.isSet()
                 ? Optional.of(OpenTelemetryListener.of(GlobalOpenTelemetry.get()))
                 : Optional.empty();
     }

@@ -4,10 +4,10 @@ import dev.hypha.observability.OpenTelemetryListener;
 import dev.hypha.observability.OpenTelemetryProvider;
 import dev.hypha.observability.RuntimeMetrics;
 import dev.hypha.observability.RuntimeTraces;
+import dev.hypha.observability.internal.GlobalTelemetry;
 import dev.hypha.observability.micrometer.MicrometerMetrics;
 import dev.hypha.spring.internal.HyphaSettings;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +44,6 @@ public final class HyphaObservationAutoConfiguration {
     @Nullable
     RuntimeTraces hyphaTraces(OpenTelemetry openTelemetry, HyphaSettings settings) {
         String chosen = settings.config().observation().settings().getOrDefault(OpenTelemetryProvider.KEY, "global");
-        return chosen.equals("global") && !GlobalOpenTelemetry.isSet() ? RuntimeTraces.of(openTelemetry) : null;
+        return chosen.equals("global") && !GlobalTelemetry.isSet() ? RuntimeTraces.of(openTelemetry) : null;
     }
 }

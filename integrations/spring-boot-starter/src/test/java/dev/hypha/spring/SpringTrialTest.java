@@ -85,6 +85,19 @@ class SpringTrialTest {
     }
 
     @Test
+    void springBootFourZeroRunsTheShop() throws Exception {
+        OutsideProject shop = shop();
+        shop.editPom("(starter-parent</artifactId>\\s*<version>)[^<]+", "$14.0.5");
+        Apps.assertHas(shop.maven("package"), "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        try (Program worker = shop.run(LISTEN, "--hypha.node=worker");
+                Program web = shop.run(
+                        "--hypha.client=true", "--hypha.peers=" + worker.await("in cluster shop at (\\S+)\\R"))) {
+            web.await("(v4\\.0\\.5)");
+            Apps.assertHas(Apps.get(ready(web) + "/price/book").join().body(), "\"node\":\"worker\"");
+        }
+    }
+
+    @Test
     void springTestStartsThreeNodesWithinThreeSeconds() throws Exception {
         String output = shop().maven("test");
         Apps.assertHas(output, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
