@@ -16,6 +16,7 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.hypha.cluster.CommandLog;
 import dev.hypha.cluster.LogFormat;
+import dev.hypha.core.internal.logback.TaskLogAppender;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         files.setContext(context);
         ExecutionStatus byFile = files.configure(context);
         if (byFile == ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY) {
-            keepLinesOfTasks(context);
+            TaskLogAppender.addTo(context);
             return byFile;
         }
         use(context, LogFormat.TEXT, Level.INFO);
@@ -108,14 +109,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
         // Kafka's clients log their whole configuration, and each attempt to connect.
         context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
-        keepLinesOfTasks(context);
-    }
-
-    private static void keepLinesOfTasks(LoggerContext context) {
-        TaskLogAppender tasks = new TaskLogAppender();
-        tasks.setContext(context);
-        tasks.start();
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(tasks);
+        TaskLogAppender.addTo(context);
     }
 
     private static String object(LoggerContext context, String text, Level level) {
