@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
@@ -24,6 +25,7 @@ final class BoundFunctions {
     private final NodeId node;
     private final int size;
     private final Abilities abilities;
+    private final @Nullable FunctionInterceptor interceptor;
 
     BoundFunctions(
             NodeId node,
@@ -44,6 +46,12 @@ final class BoundFunctions {
             entries[slot] = new Entry(function, number++, receiver, slowNanos);
         }
         this.abilities = Abilities.of(all());
+        this.interceptor = (FunctionInterceptor) bindings.get(FunctionInterceptor.class);
+    }
+
+    @Nullable
+    FunctionInterceptor interceptor() {
+        return interceptor;
     }
 
     /// The abilities of the node.

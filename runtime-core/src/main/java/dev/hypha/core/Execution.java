@@ -10,6 +10,7 @@ import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -219,10 +220,19 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     }
 
     private @Nullable Object invokeFunction() throws Throwable {
+        Object arguments = takeArguments(); // first, because this frees their buffer
+        @Nullable Object bound = node.functions().receiverOf(function());
+        @Nullable FunctionInterceptor interceptor = node.functions().interceptor();
+        return interceptor == null
+                ? invokeOn(bound, arguments)
+                : interceptor.invoke(function(), bound, receiver -> invokeOn(receiver, arguments));
+    }
+
+    private @Nullable Object invokeOn(@Nullable Object receiver, Object arguments) throws Throwable {
         FunctionDescriptor<?, ?> function = function();
         @SuppressWarnings("unchecked") // the arguments were made by or for this descriptor
         FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
-        @Nullable Object value = typed.invoke(takeArguments(), node.functions().receiverOf(function));
+        @Nullable Object value = typed.invoke(arguments, receiver);
         return function.traits().awaited() ? awaited(value) : value;
     }
 
