@@ -1,12 +1,14 @@
 package dev.hypha.spring;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.spring.internal.AsyncPostProcessor;
 import dev.hypha.spring.internal.ConfiguredLauncher;
 import dev.hypha.spring.internal.HyphaSettings;
 import dev.hypha.spring.internal.ManagedRuntime;
 import dev.hypha.spring.internal.NodeBeans;
 import dev.hypha.spring.internal.NodeLauncher;
 import dev.hypha.spring.internal.NodeReadiness;
+import dev.hypha.spring.internal.RollbackAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,14 +16,21 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /// Provides the [HyphaRuntime], unless the application has its own [DistributedRuntime] or `hypha.enabled` is false.
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "hypha.enabled", matchIfMissing = true)
 @ConditionalOnMissingBean(DistributedRuntime.class)
+@Import(RollbackAutoConfiguration.class)
 public final class HyphaAutoConfiguration {
     HyphaAutoConfiguration() {}
+
+    @Bean
+    static AsyncPostProcessor hyphaAsyncFunctions() {
+        return new AsyncPostProcessor();
+    }
 
     @Bean
     HyphaSettings hyphaSettings(ConfigurableEnvironment environment) {

@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /// Applications and other nodes for tests.
@@ -36,6 +37,17 @@ final class Apps {
 
     static ClusterRuntimeBuilder worker() {
         return ClusterRuntime.builder().node("worker").listen("tcp://127.0.0.1:0");
+    }
+
+    static ClusterRuntime node(ApplicationContext application) {
+        return application.getBean(HyphaRuntime.class).cluster().orElseThrow();
+    }
+
+    static ClusterRuntime clientOf(ApplicationContext application) {
+        return ClusterRuntime.builder()
+                .client()
+                .peers(node(application).endpoint().orElseThrow().toString())
+                .start();
     }
 
     /// Returns what Boot prints about an application that must fail to start.

@@ -24,10 +24,15 @@ class GuideTest {
             import dev.hypha.annotations.*;
             import dev.hypha.spring.test.*;
             import dev.hypha.testkit.cluster.*;
+            import java.sql.*;
             import org.junit.jupiter.api.*;
             import org.springframework.beans.factory.annotation.*;
             import org.springframework.boot.test.context.*;
+            import org.springframework.context.*;
+            import org.springframework.jdbc.core.*;
             import org.springframework.stereotype.*;
+            import org.springframework.transaction.annotation.*;
+            import org.springframework.transaction.event.*;
             import org.springframework.web.bind.annotation.*;
             """;
 

@@ -1,20 +1,27 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
+import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /// The beans that a node uses: listeners, setups, and the objects of functions. It looks them up when the node starts,
 /// so they may depend on the runtime.
 public final class NodeBeans {
     private final ConfigurableListableBeanFactory beans;
+    /// Searched once, also for the several nodes of a test.
+    private final SingletonSupplier<List<FunctionBean<?>>> functionBeans;
 
     /// Looks nothing up yet.
     public NodeBeans(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+        this.functionBeans = SingletonSupplier.of(new BeanSearch(beans)::all);
     }
 
     /// Refuses an application whose functions the annotation processor has not seen.
@@ -27,14 +34,24 @@ public final class NodeBeans {
         all(RuntimeListener.class).forEach(node::listener);
         if (runsCalls) {
             all(NodeSetup.class).forEach(node::setup);
-            FunctionBean.all(beans).forEach(each -> each.bindTo(node));
+            functionBeans.obtain().forEach(each -> each.bindTo(node));
+            node.bind(FunctionInterceptor.class, new BeanInterceptor(functionBeans.obtain()));
+            keepLinesOfTasks();
         }
     }
 
     void addTo(LocalRuntimeBuilder runtime) {
         all(RuntimeListener.class).forEach(runtime::listener);
         all(NodeSetup.class).forEach(runtime::setup);
-        FunctionBean.all(beans).forEach(each -> each.bindTo(runtime));
+        functionBeans.obtain().forEach(each -> each.bindTo(runtime));
+        runtime.bind(FunctionInterceptor.class, new BeanInterceptor(functionBeans.obtain()));
+        keepLinesOfTasks();
+    }
+
+    private static void keepLinesOfTasks() {
+        if (ClassUtils.isPresent("ch.qos.logback.classic.LoggerContext", NodeBeans.class.getClassLoader())) {
+            LogbackTaskLog.install();
+        }
     }
 
     private <T> Stream<T> all(Class<T> type) {

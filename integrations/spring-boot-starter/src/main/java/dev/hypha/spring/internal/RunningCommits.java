@@ -1,0 +1,50 @@
+package dev.hypha.spring.internal;
+
+import dev.hypha.TaskContext;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// Delays the interrupt of a call while one of its transactions commits. The interrupt would close the connection,
+/// and the call would be reported as stopped although the database commits.
+final class RunningCommits {
+    /// A database that does not answer must not make a call impossible to stop.
+    private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+
+    private final Set<Object> transactions = new HashSet<>();
+    private boolean stopping;
+
+    private RunningCommits() {}
+
+    static RunningCommits ofCurrentCall() {
+        RunningCommits commits = new RunningCommits();
+        TaskContext.current().cancellation().onRequest(commits::stopAndWait);
+        return commits;
+    }
+
+    /// Records the start of a commit.
+    ///
+    /// @return false if the interrupt may already be on its way
+    synchronized boolean begin(Object transaction) {
+        return !stopping && transactions.add(transaction);
+    }
+
+    synchronized void end(Object transaction) {
+        if (transactions.remove(transaction)) {
+            notifyAll();
+        }
+    }
+
+    private synchronized void stopAndWait() {
+        stopping = true;
+        long end = System.nanoTime() + WAIT_MAX.toNanos();
+        try {
+            for (long left = WAIT_MAX.toNanos(); left > 0 && !transactions.isEmpty(); left = end - System.nanoTime()) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
