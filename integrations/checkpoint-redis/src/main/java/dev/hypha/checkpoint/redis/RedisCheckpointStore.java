@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.ConnectionFactory;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.Pipeline;
-import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -53,11 +53,14 @@ public final class RedisCheckpointStore extends SealedStore {
     private static final int SCAN_COUNT = 1_000;
 
     private final RedisSettings settings;
-    private final RedisClient redis;
+    private final PooledConnectionProvider connections;
+    private final UnifiedJedis redis;
 
-    private RedisCheckpointStore(RedisSettings settings, RedisClient redis) {
+    private RedisCheckpointStore(RedisSettings settings, PooledConnectionProvider connections) {
         this.settings = settings;
-        this.redis = redis;
+        this.connections = connections;
+        // Not a RedisClient: Spring Boot 4.0 selects Jedis 7.0, which lacks it.
+        this.redis = new UnifiedJedis(connections, settings.client().getRedisProtocol()) {};
     }
 
     /// Opens a store: connects to the server, and checks how durable it is.
@@ -81,11 +84,8 @@ public final class RedisCheckpointStore extends SealedStore {
                 .socketFactory(settings.sockets())
                 .clientConfig(settings.client())
                 .build();
-        RedisClient client = RedisClient.builder()
-                .clientConfig(settings.client())
-                .connectionProvider(new PooledConnectionProvider(connections, pool))
-                .build();
-        RedisCheckpointStore store = new RedisCheckpointStore(settings, client);
+        RedisCheckpointStore store =
+                new RedisCheckpointStore(settings, new PooledConnectionProvider(connections, pool));
         try {
             store.warnOfDurability();
         } catch (CheckpointException e) {
@@ -115,7 +115,7 @@ public final class RedisCheckpointStore extends SealedStore {
 
     /// Runs an action that may be repeated. It is repeated once if the connection was broken, as all connections
     /// in the pool are after the server has restarted.
-    private <T> T call(String what, Function<RedisClient, T> action) {
+    private <T> T call(String what, Function<UnifiedJedis, T> action) {
         try {
             return action.apply(redis);
         } catch (JedisConnectionException e) {
@@ -129,7 +129,7 @@ public final class RedisCheckpointStore extends SealedStore {
         return callOnce(what, action);
     }
 
-    private <T> T callOnce(String what, Function<RedisClient, T> action) {
+    private <T> T callOnce(String what, Function<UnifiedJedis, T> action) {
         try {
             return action.apply(redis);
         } catch (JedisException e) {
@@ -141,7 +141,7 @@ public final class RedisCheckpointStore extends SealedStore {
     }
 
     private void dropIdle() {
-        redis.getPool().clear();
+        connections.getPool().clear();
     }
 
     private static boolean isTimeout(Throwable failure) {
@@ -203,7 +203,7 @@ public final class RedisCheckpointStore extends SealedStore {
 
     private void saveBatch(Map<CheckpointKey, SealedPiece> batch) {
         List<Object> answers = call("cannot store " + describe(batch.keySet()), redis -> {
-            try (Pipeline pipeline = redis.pipelined()) {
+            try (Pipeline pipeline = new Pipeline(connections.getConnection(), true)) {
                 batch.forEach((key, piece) -> pipeline.hset(hash(key.scope()), field(key), piece.toBytes()));
                 return pipeline.syncAndReturnAll();
             }
@@ -255,7 +255,7 @@ public final class RedisCheckpointStore extends SealedStore {
     private Map<CheckpointKey, Long> lengths(Collection<CheckpointKey> keys) {
         return call("cannot delete " + describe(keys), redis -> {
             Map<CheckpointKey, Response<Long>> answers = LinkedHashMap.newLinkedHashMap(keys.size());
-            try (Pipeline pipeline = redis.pipelined()) {
+            try (Pipeline pipeline = new Pipeline(connections.getConnection(), true)) {
                 keys.forEach(key -> answers.put(key, pipeline.hstrlen(hash(key.scope()), field(key))));
             }
             Map<CheckpointKey, Long> lengths = LinkedHashMap.newLinkedHashMap(keys.size());
