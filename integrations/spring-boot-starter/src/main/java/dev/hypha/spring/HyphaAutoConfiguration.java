@@ -9,11 +9,13 @@ import dev.hypha.spring.internal.NodeBeans;
 import dev.hypha.spring.internal.NodeLauncher;
 import dev.hypha.spring.internal.NodeReadiness;
 import dev.hypha.spring.internal.RollbackAutoConfiguration;
+import dev.hypha.spring.internal.StartHold;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -43,9 +45,15 @@ public final class HyphaAutoConfiguration {
     }
 
     @Bean
+    StartHold hyphaStartHold(ApplicationContext context, HyphaSettings settings) {
+        return new StartHold(context, settings.readyTimeout());
+    }
+
+    @Bean
     @ConditionalOnMissingBean
-    NodeLauncher hyphaLauncher(HyphaSettings settings, NodeBeans beans, ObjectProvider<HyphaCustomizer> customizers) {
-        return new ConfiguredLauncher(settings, beans, customizers);
+    NodeLauncher hyphaLauncher(
+            HyphaSettings settings, NodeBeans beans, StartHold hold, ObjectProvider<HyphaCustomizer> customizers) {
+        return new ConfiguredLauncher(settings, beans, hold, customizers);
     }
 
     @Bean

@@ -18,6 +18,7 @@ class Accounts {
     /// How far a function has come.
     static final class Steps {
         final CountDownLatch debited = new CountDownLatch(1);
+        final CountDownLatch stopping = new CountDownLatch(1);
         final CompletableFuture<Boolean> released = new CompletableFuture<>();
     }
 
@@ -112,6 +113,13 @@ class Accounts {
         debit();
         steps.released.join();
         boolean unusedFlag = Thread.interrupted();
+    }
+
+    @Transactional
+    @DistributedFunction
+    void commits() {
+        TaskContext.current().cancellation().onRequest(steps.stopping::countDown);
+        debit();
     }
 
     @Transactional

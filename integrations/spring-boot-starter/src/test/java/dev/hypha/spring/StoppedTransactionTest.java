@@ -231,16 +231,15 @@ class StoppedTransactionTest {
                     as 'begin perform pg_advisory_xact_lock(1); return null; end';
                 create constraint trigger at_commit after insert on entry initially deferred
                     for each row execute function hold()""");
-        steps.released.complete(true);
         application.run(context -> {
             JoinHandle<?> handle;
             try (Connection holder = Postgres.OUTSIDE.getDataSource().getConnection();
                     Statement lock = holder.createStatement()) {
                 lock.execute("select pg_advisory_lock(1)");
-                handle = debited(context, AccountsCalls.endsWhenReleased());
+                handle = debited(context, AccountsCalls.commits());
                 Eventually.await(() -> Postgres.waitingFor("advisory") == 1);
-                Thread cancelling = Thread.ofPlatform().start(handle::cancel);
-                Eventually.await(() -> !cancelling.isAlive() || cancelling.getState() == Thread.State.TIMED_WAITING);
+                handle.cancel();
+                steps.stopping.await();
             }
             handle.join();
             assertEquals(List.of(-100), entries());

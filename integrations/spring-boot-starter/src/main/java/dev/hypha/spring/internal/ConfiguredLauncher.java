@@ -1,6 +1,7 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.cluster.ConfiguredRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
@@ -8,12 +9,19 @@ import dev.hypha.spring.HyphaCustomizer;
 import org.springframework.beans.factory.ObjectProvider;
 
 /// Starts the runtime that the properties describe.
-public record ConfiguredLauncher(HyphaSettings settings, NodeBeans beans, ObjectProvider<HyphaCustomizer> customizers)
+public record ConfiguredLauncher(
+        HyphaSettings settings, NodeBeans beans, StartHold hold, ObjectProvider<HyphaCustomizer> customizers)
         implements NodeLauncher {
     @Override
     public DistributedRuntime launch() {
         beans.checkProcessed();
-        return ConfiguredRuntime.start(settings.config(), this::local, this::cluster);
+        boolean held = hold.isHolding() && !settings.config().identity().client();
+        DistributedRuntime runtime =
+                ConfiguredRuntime.start(settings.config(), this::local, node -> cluster(node, held));
+        if (held && runtime instanceof ClusterRuntime node) {
+            hold.release(node);
+        }
+        return runtime;
     }
 
     private void local(LocalRuntimeBuilder runtime) {
@@ -21,7 +29,10 @@ public record ConfiguredLauncher(HyphaSettings settings, NodeBeans beans, Object
         customizers.orderedStream().forEach(each -> each.customizeLocal(runtime));
     }
 
-    private void cluster(ClusterRuntimeBuilder node) {
+    private void cluster(ClusterRuntimeBuilder node, boolean held) {
+        if (held) {
+            node.holdCalls().listener(hold.listener());
+        }
         beans.addTo(node, !settings.config().identity().client());
         if (!settings.failFast()) {
             node.connectInBackground();

@@ -15,7 +15,7 @@ final class PropertyNames {
     private static final Map<String, ConfigValues.Shape> KEYS = ConfigValues.keys();
 
     static {
-        for (String ofTheStarter : List.of("enabled", "fail-fast", "test.nodes", "test.seed")) {
+        for (String ofTheStarter : List.of("enabled", "fail-fast", "ready-timeout", "test.nodes", "test.seed")) {
             KEYS.put(ofTheStarter, ConfigValues.Shape.SINGLE);
         }
     }
@@ -53,6 +53,7 @@ final class PropertyNames {
         variables.forEach((name, value) -> {
             if (name.regionMatches(true, 0, "HYPHA_", 0, "HYPHA_".length())
                     && !name.equals("HYPHA_FAIL_FAST")
+                    && !name.equals("HYPHA_READY_TIMEOUT")
                     && !isKnown(ConfigurationPropertyName.adapt(
                             name.toLowerCase(Locale.ROOT).replaceFirst("_(\\d+)_?$", "[$1]"), '_'))) {
                 others.put(name, value.toString());

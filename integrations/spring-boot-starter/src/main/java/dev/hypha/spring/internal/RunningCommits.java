@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 /// Delays the interrupt of a call while one of its transactions commits. The interrupt would close the connection,
 /// and the call would be reported as stopped although the database commits.
 final class RunningCommits {
-    /// A database that does not answer must not make a call impossible to stop.
-    private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+    /// After this time the node interrupts the call without waiting for its listeners.
+    private static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
     private final Set<Object> transactions = new HashSet<>();
     private boolean stopping;
