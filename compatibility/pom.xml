@@ -70,6 +70,19 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Its classes are only compared here, and Spring would change how the nodes of these tests log. -->
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>testkit</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -9,7 +9,6 @@ import dev.hypha.compatibility.Program.Running;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -71,8 +69,8 @@ class ConfigurationTest {
     /// option.
     @Test
     @Timeout(300)
-    void commandsFindTheClusterAsBefore(@TempDir Path folder) throws Exception {
-        Program program = Program.build("today", "then", ClassPath.all(), folder);
+    void commandsFindTheClusterAsBefore() throws Exception {
+        Program program = Program.build("today", "then", ClassPath.all());
         try (Running node = program.node(1)) {
             String peers = node.endpoint() + "," + node.endpoint();
             Map<String, String> variables = Map.of("HYPHA_CLUSTER", "shop", "HYPHA_PEERS", peers);

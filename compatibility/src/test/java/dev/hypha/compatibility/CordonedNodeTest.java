@@ -11,10 +11,8 @@ import dev.hypha.cluster.NodeChange;
 import dev.hypha.cluster.Operator;
 import dev.hypha.compatibility.Program.Running;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,9 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// it no new calls.
 @Timeout(300)
 class CordonedNodeTest {
-    @TempDir
-    private Path folder;
-
     static List<ReleasedState> states() throws IOException {
         return ReleasedState.all();
     }
@@ -32,8 +27,8 @@ class CordonedNodeTest {
     @ParameterizedTest
     @MethodSource("states")
     void aReleasedStateKeepsAwayFromACordonedNode(ReleasedState state) throws Exception {
-        Program released = Program.build("released", "then", state.classPath(), folder);
-        Program today = Program.build("today", "then", ClassPath.all(), folder);
+        Program released = Program.build("released", "then", state.classPath());
+        Program today = Program.build("today", "then", ClassPath.all());
         try (Running old = released.node(1);
                 Running fresh = today.nodeBeside(old, 1);
                 Running watching = released.run("shop.Chosen", List.of(old.endpoint(), "today-1"));
@@ -46,8 +41,12 @@ class CordonedNodeTest {
             Operator operator = client.operator();
             assertInstanceOf(Outcome.Success.class, operator.change(new NodeId("today-1"), NodeChange.cordon()));
             watching.await("today-1 has the taint hypha.dev/cordoned:NoSchedule");
-            Outcome<NodeFacts> unknown = operator.change(new NodeId("released-1"), NodeChange.cordon());
-            assertTrue(unknown.toString().contains("HYP-CALL-008"), unknown::toString);
+            Outcome<NodeFacts> other = operator.change(new NodeId("released-1"), NodeChange.cordon());
+            if (state.isFirst()) {
+                assertTrue(other.toString().contains("HYP-CALL-008"), other::toString);
+            } else {
+                assertInstanceOf(Outcome.Success.class, other);
+            }
         }
     }
 }

@@ -33,8 +33,8 @@ class JobHandoverTest {
     @ParameterizedTest
     @MethodSource("states")
     void aRunningJobOutlivesTheNodesOfEitherState(ReleasedState state) throws Exception {
-        Program released = Program.build("released", "then", state.classPath(), folder);
-        Program today = Program.build("today", "then", ClassPath.all(), folder);
+        Program released = Program.build("released", "then", state.classPath());
+        Program today = Program.build("today", "then", ClassPath.all());
         StringBuilder edges = new StringBuilder();
         for (int i = 1; i < VERTICES; i++) {
             edges.append(i)

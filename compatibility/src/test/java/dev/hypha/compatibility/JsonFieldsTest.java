@@ -41,7 +41,7 @@ class JsonFieldsTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyFieldIsThere(ReleasedState state) throws Exception {
-        Program program = Program.build("today", "now", ClassPath.all(), folder);
+        Program program = Program.build("today", "now", ClassPath.all());
         try (URLClassLoader loader = state.loader();
                 Running node = program.node(1);
                 Running _ = program.client("walk", node.endpoint(), folder.toString())) {
@@ -97,7 +97,7 @@ class JsonFieldsTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyFieldOfTheLogIsThere(ReleasedState state) throws IOException {
-        Program program = Program.build("program", "then", state.classPath(), folder);
+        Program program = Program.build("program", "then", state.classPath());
         compare("the log", fields(logged(program), NAMES), fields(logged(program.on(ClassPath.all())), NAMES));
         assertEquals("", String.join("\n", broken));
     }

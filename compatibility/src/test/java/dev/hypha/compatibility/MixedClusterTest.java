@@ -31,12 +31,12 @@ class MixedClusterTest {
     }
 
     private Program released(ReleasedState state) throws IOException {
-        return Program.build("released", "then", state.classPath(), folder);
+        return Program.build("released", "then", state.classPath());
     }
 
     /// Builds a version of the program with the current version of Hypha.
     private Program today(String version) throws IOException {
-        return Program.build("today-" + version, version, ClassPath.all(), folder);
+        return Program.build("today-" + version, version, ClassPath.all());
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class MixedClusterTest {
             String ended = operator.ended(new EndedQuery("", "", List.of(), 1))
                     .unanswered()
                     .toString();
-            assertTrue(ended.contains("keeps neither ended tasks nor their logs"), ended);
+            assertTrue(ended.contains(state.isFirst() ? "keeps neither ended tasks nor their logs" : "{}"), ended);
         }
     }
 

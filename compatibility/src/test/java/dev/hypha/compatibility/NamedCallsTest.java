@@ -32,8 +32,8 @@ class NamedCallsTest {
     @ParameterizedTest
     @MethodSource("states")
     void aReleasedNodeRunsCallsWithNames(ReleasedState state) throws Exception {
-        Program released = Program.build("released", "then", state.classPath(), folder);
-        Program today = Program.build("today", "now", ClassPath.all(), folder);
+        Program released = Program.build("released", "then", state.classPath());
+        Program today = Program.build("today", "now", ClassPath.all());
         try (Running first = released.node(1);
                 Running _ = today.nodeBeside(first, 1);
                 Running client = today.run(
@@ -58,18 +58,21 @@ class NamedCallsTest {
             client.assertRuns();
             names = namesByNode(Commands.run(now, place, list));
         }
-        assertEquals(Map.of("released-1", "null", "today-1", "orders of today-1"), names);
+        String released = state.isFirst() ? "null" : "orders of released-1";
+        assertEquals(Map.of("released-1", released, "today-1", "orders of today-1"), names);
         try (URLClassLoader loader = state.loader()) {
             CommandLine then = Commands.of(loader);
             String told = ReleasedState.within(loader, () -> Commands.run(then, place, list));
             assertEquals(names.keySet(), namesByNode(told).keySet());
         }
         String found = Commands.run(now, place, "task", "ls", "--name", "ORDERS OF", "-o", "json");
-        assertEquals(Map.of("today-1", "orders of today-1"), namesByNode(found));
-        assertTrue(found.contains("its version does not support names of calls"), found);
-        Object id = tasks(found).getFirst().get("id");
-        String described = Commands.run(now, place, "task", "describe", id.toString());
-        assertTrue(described.contains("orders of today-1"), described);
+        assertEquals(state.isFirst() ? Map.of("today-1", "orders of today-1") : names, namesByNode(found));
+        assertEquals(state.isFirst(), found.contains("its version does not support names of calls"), found);
+        for (Map<?, ?> task : tasks(found)) {
+            String described =
+                    Commands.run(now, place, "task", "describe", task.get("id").toString());
+            assertTrue(described.contains("orders of " + task.get("node")), described);
+        }
     }
 
     private static Map<Object, Object> namesByNode(String json) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,15 +24,29 @@ import javax.tools.ToolProvider;
 /// @param classPath first the program, then Hypha and the libraries
 record Program(String name, List<Path> classPath) {
     private static final Path SOURCES = Path.of("src", "test", "programs");
+    private static final Map<List<Object>, Path> COMPILED = new HashMap<>();
 
     /// Compiles the sources of one version of the program, `then` or `now`, and the sources that both
     /// versions share.
-    static Program build(String name, String version, List<Path> hypha, Path folder) throws IOException {
+    static Program build(String name, String version, List<Path> hypha) throws IOException {
+        return of(name, List.of("both", version), hypha);
+    }
+
+    /// Compiles some folders of `src/test/programs`, unless an earlier test has done that.
+    static synchronized Program of(String name, List<String> folders, List<Path> hypha) throws IOException {
+        List<Object> key = List.of(folders, hypha);
+        if (!COMPILED.containsKey(key)) {
+            COMPILED.put(key, compile(folders, hypha));
+        }
+        return new Program(name, List.of(COMPILED.get(key))).on(hypha);
+    }
+
+    private static Path compile(List<String> folders, List<Path> hypha) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        Path classes = Files.createDirectories(folder.resolve(name));
+        Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "program");
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             List<Path> sources = new ArrayList<>();
-            for (String each : List.of("both", version)) {
+            for (String each : folders) {
                 try (Stream<Path> found = Files.walk(SOURCES.resolve(each))) {
                     found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
                 }
@@ -41,10 +56,10 @@ record Program(String name, List<Path> classPath) {
                     List.of("-d", classes.toString(), "-classpath", path, "-processorpath", path, "-nowarn");
             if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call()) {
-                throw new AssertionError("the program of " + version + " does not compile as " + name);
+                throw new AssertionError("the program in " + folders + " does not compile with " + hypha.getFirst());
             }
         }
-        return new Program(name, List.of(classes)).on(hypha);
+        return classes;
     }
 
     /// The same class files with the artifacts of another version of Hypha.

@@ -148,6 +148,7 @@ class PublicApiTest {
                 jar.stream()
                         .map(JarEntry::getName)
                         .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class"))
+                        .filter(name -> !name.matches(".*\\$\\d.*")) // anonymous and local classes
                         .map(name -> name.substring(0, name.length() - ".class".length())
                                 .replace('/', '.'))
                         .filter(name -> isPublic(name) && isReachable(name, loader))

@@ -26,8 +26,7 @@ class ReleasedProgramTest {
     @ParameterizedTest
     @MethodSource("states")
     void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws IOException {
-        Program program =
-                Program.build("program", "then", state.classPath(), folder).on(ClassPath.all());
+        Program program = Program.build("program", "then", state.classPath()).on(ClassPath.all());
         Files.createFile(folder.resolve("go-on"));
         try (Running first = program.node(1);
                 Running second = program.nodeBeside(first, 2);

@@ -31,6 +31,11 @@ record ReleasedState(String name, List<Path> jars) {
         }
     }
 
+    /// The released versions that have an artifact, such as `stream`.
+    static List<ReleasedState> with(String artifact) throws IOException {
+        return all().stream().filter(state -> state.has(artifact)).toList();
+    }
+
     private static ReleasedState in(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return new ReleasedState(
@@ -42,6 +47,15 @@ record ReleasedState(String name, List<Path> jars) {
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    boolean has(String artifact) {
+        return jars.stream().anyMatch(jar -> jar.endsWith(artifact + ".jar"));
+    }
+
+    /// Whether this is the first release, whose nodes lack much that all later ones have.
+    boolean isFirst() {
+        return name.equals("02c6289");
     }
 
     /// Its jars, and the libraries that the current code uses.

@@ -29,8 +29,8 @@ class RollingUpgradeTest {
     @ParameterizedTest
     @MethodSource("states")
     void noCallIsLostOrWrongWhileNodesAreReplaced(ReleasedState state) throws Exception {
-        Program released = Program.build("released", "then", state.classPath(), folder);
-        Program today = Program.build("today", "then", ClassPath.all(), folder);
+        Program released = Program.build("released", "then", state.classPath());
+        Program today = Program.build("today", "then", ClassPath.all());
         Deque<Running> nodes = new ArrayDeque<>();
         try {
             nodes.add(released.node(1));
