@@ -303,6 +303,7 @@ if one fails. The build runs short forms of them. All together take about an hou
                   streams
   kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit
                   streams with Kafka and PostgreSQL
+  upgrade         Raft and a stream on nodes of each release, which are drained or killed and replaced by today's
   spring          a Spring Boot project outside the checkout: SIGTERM, tests, and the order of processors
 END
 }

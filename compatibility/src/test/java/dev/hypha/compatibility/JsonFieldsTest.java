@@ -1,7 +1,6 @@
 package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hypha.compatibility.Program.Running;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,8 +72,8 @@ class JsonFieldsTest {
                 String[] words = words(command);
                 compare(
                         String.join(" ", command),
-                        ReleasedState.within(loader, () -> fields(Commands.run(then, place, words), compared)),
-                        fields(Commands.run(now, place, words), compared));
+                        ReleasedState.within(loader, () -> JsonFields.of(Commands.run(then, place, words), compared)),
+                        JsonFields.of(Commands.run(now, place, words), compared));
             }
 
             Path signs = Files.createDirectory(folder.resolve("signs"));
@@ -86,8 +84,8 @@ class JsonFieldsTest {
                 String other = walking(Commands.run(now, place, "task", "ls", "-o", "json"), task);
                 compare(
                         "task cancel",
-                        fields(cancelled.replace(task, other), NAMES),
-                        fields(Commands.run(now, place, words(List.of("task", "cancel", other))), NAMES));
+                        JsonFields.of(cancelled.replace(task, other), NAMES),
+                        JsonFields.of(Commands.run(now, place, words(List.of("task", "cancel", other))), NAMES));
             }
             assertEquals("", String.join("\n", broken));
         }
@@ -98,15 +96,18 @@ class JsonFieldsTest {
     @MethodSource("states")
     void everyFieldOfTheLogIsThere(ReleasedState state) throws IOException {
         Program program = Program.build("program", "then", state.classPath());
-        compare("the log", fields(logged(program), NAMES), fields(logged(program.on(ClassPath.all())), NAMES));
+        compare(
+                "the log",
+                JsonFields.of(logged(program), NAMES),
+                JsonFields.of(logged(program.on(ClassPath.all())), NAMES));
         assertEquals("", String.join("\n", broken));
     }
 
     /// The comparison itself works: it finds a field that is missing, and one of another type.
     @Test
     void aChangedFieldIsReported() throws IOException {
-        Map<String, String> before = fields("{'nodes': [{'load': 1, 'up': true}]}".replace('\'', '"'), NAMES);
-        compare("top", before, fields("{'nodes': [{'load': '1'}]}".replace('\'', '"'), NAMES));
+        JsonFields before = JsonFields.of("{'nodes': [{'load': 1, 'up': true}]}".replace('\'', '"'), NAMES);
+        compare("top", before, JsonFields.of("{'nodes': [{'load': '1'}]}".replace('\'', '"'), NAMES));
         assertEquals(
                 List.of(
                         "top: .nodes[].load was a number and is a text",
@@ -125,14 +126,8 @@ class JsonFieldsTest {
         }
     }
 
-    /// Notes each field that is missing or has another type. A field that was null may have any.
-    private void compare(String what, Map<String, String> before, Map<String, String> after) {
-        assertFalse(before.isEmpty(), () -> "nothing to compare in " + what);
-        before.forEach((field, kind) -> {
-            if (!after.containsKey(field) || !(kind.equals("null") || kind.equals(after.get(field)))) {
-                broken.add(what + ": " + field + " was " + kind + " and is " + after.get(field));
-            }
-        });
+    private void compare(String what, JsonFields before, JsonFields after) {
+        broken.addAll(before.lostIn(after, what));
     }
 
     private static String[] words(List<String> command) {
@@ -151,25 +146,5 @@ class JsonFieldsTest {
             }
         }
         throw new AssertionError("the task is not listed: " + tasks);
-    }
-
-    /// The type of each value by its path, or the text itself for the names that are to be compared.
-    private static Map<String, String> fields(String json, Set<String> compared) throws IOException {
-        Map<String, String> fields = new TreeMap<>();
-        collect("", "", JSON.std.anyFrom(json), compared, fields);
-        return fields;
-    }
-
-    private static void collect(
-            String path, String name, Object value, Set<String> compared, Map<String, String> fields) {
-        switch (value) {
-            case Map<?, ?> map ->
-                map.forEach((key, each) -> collect(path + "." + key, key.toString(), each, compared, fields));
-            case List<?> list -> list.forEach(each -> collect(path + "[]", name, each, compared, fields));
-            case String text -> fields.put(path, compared.contains(name) ? "'" + text + "'" : "a text");
-            case Number _ -> fields.put(path, "a number");
-            case Boolean _ -> fields.put(path, "true or false");
-            case null, default -> fields.putIfAbsent(path, "null");
-        }
     }
 }

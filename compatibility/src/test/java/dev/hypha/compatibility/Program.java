@@ -1,5 +1,6 @@
 package dev.hypha.compatibility;
 
+import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.testkit.internal.SharedClasses;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,8 +33,16 @@ record Program(String name, List<Path> classPath) {
         return of(name, List.of("both", version), hypha);
     }
 
+    /// Compiles the program that has the stream of [Visits].
+    static Program withStream(String name, List<Path> hypha) throws IOException {
+        Program program = of(name, List.of("stream"), hypha);
+        Path services = Files.createDirectories(program.classPath.getFirst().resolve("META-INF/services"));
+        Files.writeString(services.resolve(StreamExtension.class.getName()), "shop.ShopStreams\n");
+        return program;
+    }
+
     /// Compiles some folders of `src/test/programs`, unless an earlier test has done that.
-    static synchronized Program of(String name, List<String> folders, List<Path> hypha) throws IOException {
+    private static synchronized Program of(String name, List<String> folders, List<Path> hypha) throws IOException {
         List<Object> key = List.of(folders, hypha);
         if (!COMPILED.containsKey(key)) {
             COMPILED.put(key, compile(folders, hypha));
@@ -155,7 +164,7 @@ record Program(String name, List<Path> classPath) {
                 if (over || tooLate) {
                     throw new AssertionError((tooLate ? "did not say '" : "ended without saying '")
                             + String.join("' or '", texts)
-                            + "' in time:\n" + String.join("\n", lines));
+                            + "' in time:\n" + output());
                 }
                 LockSupport.parkNanos(5_000_000);
             }
@@ -164,8 +173,12 @@ record Program(String name, List<Path> classPath) {
         /// Fails with the output of the process if it has ended.
         void assertRuns() {
             if (!process.isAlive()) {
-                throw new AssertionError("has ended:\n" + String.join("\n", lines));
+                throw new AssertionError("has ended:\n" + output());
             }
+        }
+
+        String output() {
+            return String.join("\n", lines);
         }
 
         /// Where a node listens, from its message, in which JSON escapes slashes.

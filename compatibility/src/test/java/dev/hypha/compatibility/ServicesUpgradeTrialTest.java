@@ -1,0 +1,52 @@
+package dev.hypha.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The three members of a Raft group run a stream job, and are upgraded one by one over mutual TLS. Each restarts under
+/// its name and with its folder, as `docs/operations.md` describes.
+@Timeout(600)
+class ServicesUpgradeTrialTest {
+    @TempDir
+    private Path folder;
+
+    static List<ReleasedState> states() throws IOException {
+        return ReleasedState.with("stream");
+    }
+
+    @ParameterizedTest
+    @MethodSource("states")
+    void upgradeLosesAndDoublesNothing(ReleasedState state) throws Exception {
+        Program today = Program.withStream("today", ClassPath.all());
+        try (BusyCluster cluster = new BusyCluster(folder)) {
+            cluster.found(state);
+            for (String node : BusyCluster.NODES) {
+                cluster.drain(node);
+                cluster.start(node, today);
+                cluster.assertWorks();
+            }
+        }
+    }
+
+    /// Each loss takes as long as the others need to notice it, so the build leaves this out.
+    @ParameterizedTest
+    @MethodSource("states")
+    @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+    void upgradeSurvivesKilledNodesOfBothVersions(ReleasedState state) throws Exception {
+        Program today = Program.withStream("today", ClassPath.all());
+        try (BusyCluster cluster = new BusyCluster(folder)) {
+            cluster.found(state);
+            for (String node : List.of("a", "a", "b", "a", "c")) {
+                cluster.kill(node);
+                cluster.start(node, today);
+                cluster.assertWorks();
+            }
+        }
+    }
+}
