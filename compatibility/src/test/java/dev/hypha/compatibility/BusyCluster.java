@@ -59,6 +59,7 @@ final class BusyCluster implements AutoCloseable {
         for (String node : NODES) {
             start(node, Program.withStream("released", state.classPath()));
         }
+        running.values().forEach(node -> node.await("listens at"));
         Path configuration = Files.writeString(folder.resolve("operator.yaml"), settings("operator"));
         client = ClusterRuntime.builder()
                 .config(ClusterConfig.load(configuration))
