@@ -91,7 +91,7 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
         try {
             return new Reflected(type).create(components).value();
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError("there is no sample of " + type + " with " + List.of(components), e);
+            throw new IllegalStateException("there is no sample of " + type + " with " + List.of(components), e);
         }
     }
 

@@ -127,7 +127,7 @@ record EveryOperator(Path folder, boolean follows) implements StreamProgram {
         steps.put("distinct", name -> pages.distinct(name, ViewColumns.USER));
         steps.put(
                 "top",
-                name -> pages.top(name, 2, Comparator.comparing(View::user).thenComparing(View::at)));
+                name -> pages.top(name, 2, Comparator.comparingLong(View::user).thenComparing(View::at)));
         steps.put("collect", name -> pages.collect(name).flatMap(View.class, Result::value));
         steps.put(
                 "aggregate",
