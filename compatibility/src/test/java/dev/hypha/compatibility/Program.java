@@ -1,5 +1,6 @@
 package dev.hypha.compatibility;
 
+import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.testkit.internal.SharedClasses;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,15 +25,37 @@ import javax.tools.ToolProvider;
 /// @param classPath first the program, then Hypha and the libraries
 record Program(String name, List<Path> classPath) {
     private static final Path SOURCES = Path.of("src", "test", "programs");
+    private static final Map<List<Object>, Path> COMPILED = new HashMap<>();
 
     /// Compiles the sources of one version of the program, `then` or `now`, and the sources that both
     /// versions share.
-    static Program build(String name, String version, List<Path> hypha, Path folder) throws IOException {
+    static Program build(String name, String version, List<Path> hypha) throws IOException {
+        return of(name, List.of("both", version), hypha);
+    }
+
+    /// Compiles the program that has the stream of [Visits].
+    static Program withStream(String name, List<Path> hypha) throws IOException {
+        Program program = of(name, List.of("stream"), hypha);
+        Path services = Files.createDirectories(program.classPath.getFirst().resolve("META-INF/services"));
+        Files.writeString(services.resolve(StreamExtension.class.getName()), "shop.ShopStreams\n");
+        return program;
+    }
+
+    /// Compiles some folders of `src/test/programs`, unless an earlier test has done that.
+    private static synchronized Program of(String name, List<String> folders, List<Path> hypha) throws IOException {
+        List<Object> key = List.of(folders, hypha);
+        if (!COMPILED.containsKey(key)) {
+            COMPILED.put(key, compile(folders, hypha));
+        }
+        return new Program(name, List.of(COMPILED.get(key))).on(hypha);
+    }
+
+    private static Path compile(List<String> folders, List<Path> hypha) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        Path classes = Files.createDirectories(folder.resolve(name));
+        Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "program");
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             List<Path> sources = new ArrayList<>();
-            for (String each : List.of("both", version)) {
+            for (String each : folders) {
                 try (Stream<Path> found = Files.walk(SOURCES.resolve(each))) {
                     found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
                 }
@@ -41,10 +65,10 @@ record Program(String name, List<Path> classPath) {
                     List.of("-d", classes.toString(), "-classpath", path, "-processorpath", path, "-nowarn");
             if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call()) {
-                throw new AssertionError("the program of " + version + " does not compile as " + name);
+                throw new AssertionError("the program in " + folders + " does not compile with " + hypha.getFirst());
             }
         }
-        return new Program(name, List.of(classes)).on(hypha);
+        return classes;
     }
 
     /// The same class files with the artifacts of another version of Hypha.
@@ -140,7 +164,7 @@ record Program(String name, List<Path> classPath) {
                 if (over || tooLate) {
                     throw new AssertionError((tooLate ? "did not say '" : "ended without saying '")
                             + String.join("' or '", texts)
-                            + "' in time:\n" + String.join("\n", lines));
+                            + "' in time:\n" + output());
                 }
                 LockSupport.parkNanos(5_000_000);
             }
@@ -149,8 +173,12 @@ record Program(String name, List<Path> classPath) {
         /// Fails with the output of the process if it has ended.
         void assertRuns() {
             if (!process.isAlive()) {
-                throw new AssertionError("has ended:\n" + String.join("\n", lines));
+                throw new AssertionError("has ended:\n" + output());
             }
+        }
+
+        String output() {
+            return String.join("\n", lines);
         }
 
         /// Where a node listens, from its message, in which JSON escapes slashes.
