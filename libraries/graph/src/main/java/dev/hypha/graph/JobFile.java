@@ -9,6 +9,7 @@ import dev.hypha.graph.JobSpec.Execution;
 import dev.hypha.graph.JobSpec.Schema;
 import dev.hypha.graph.JobSpec.State;
 import dev.hypha.graph.internal.Failures;
+import dev.hypha.jobs.internal.StoreSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -206,16 +207,16 @@ public final class JobFile {
             return; // this is reported already
         }
         try {
+            if (!StoreSettings.isShared(store)) {
+                throw options.wrong(
+                        "store",
+                        "is one that the nodes of a job share, such as file, redis or jdbc, was '" + store + "'");
+            }
             CheckpointStoreProvider provider = CheckpointStores.provider(store);
             Set<String> known = new TreeSet<>(provider.options());
             known.addAll(Set.of("every", "store"));
             options.only(known);
             provider.requiredOptions().stream().sorted().forEach(options::text); // reports those that are missing
-            if (!provider.isShared()) {
-                throw options.wrong(
-                        "store",
-                        "is one that the nodes of a job share, such as file, redis or jdbc, was '" + store + "'");
-            }
         } catch (CheckpointException e) {
             throw options.wrong("store", "is of no use: " + e.getMessage());
         }

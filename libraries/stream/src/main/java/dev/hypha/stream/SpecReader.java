@@ -88,13 +88,13 @@ final class SpecReader {
     }
 
     private static StoreSettings store(Options checkpoint) {
-        CheckpointStoreProvider provider =
-                CheckpointStores.provider(checkpoint.text("store").toLowerCase(Locale.ROOT));
-        if (!provider.isShared()) {
+        String store = checkpoint.text("store").toLowerCase(Locale.ROOT);
+        if (!StoreSettings.isShared(store)) {
             checkpoint.problem(
-                    "store",
-                    "must be one that the nodes share, such as file, redis or jdbc, was '" + provider.name() + "'");
+                    "store", "must be one that the nodes share, such as file, redis or jdbc, was '" + store + "'");
+            return StoreSettings.IN_MEMORY; // the job is refused
         }
+        CheckpointStoreProvider provider = CheckpointStores.provider(store);
         Map<String, String> options = provider.options().stream()
                 .filter(key -> checkpoint.value(key).isPresent()
                         || provider.requiredOptions().contains(key))

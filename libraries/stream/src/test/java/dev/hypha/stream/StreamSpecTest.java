@@ -60,6 +60,17 @@ class StreamSpecTest {
     }
 
     @Test
+    void nobodyIsToldToAddAStoreThatJobsCannotUse() {
+        String job = TestParts.job(folder).replace("store: file", "store: rocksdb");
+        StreamException refusal =
+                assertThrows(StreamException.class, () -> StreamSpec.parse(job).dryRun());
+        assertEquals(
+                "HYP-STREAM-001 checkpoint.store must be one that the nodes share, such as file, redis or jdbc, was"
+                        + " 'rocksdb'",
+                refusal.getMessage());
+    }
+
+    @Test
     void damagedTextIsAcceptedOrRefusedWithACode() {
         String whole = TestParts.job(Path.of("x")).replaceAll("(checkpoint|delivery).*", "");
         Random random = new Random(1);
