@@ -16,7 +16,10 @@
 
   <properties>
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
+    <!-- That of the toolchain. -->
+    <packaging.java>java</packaging.java>
     <maven.install.skip>true</maven.install.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -38,6 +41,31 @@
       <artifactId>checkpoint-redis</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>checkpoint-rocksdb</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>graph-rocksdb</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- Not in lib: the assembly puts them into samples/lib. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>samples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
@@ -80,19 +108,42 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.0</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <force>true</force>
+              <encoding>UTF-8</encoding>
+              <excludedScopes>test,provided</excludedScopes>
+              <excludedGroups>dev\.hypha</excludedGroups>
+              <fileTemplate>${project.basedir}/src/licenses.ftl</fileTemplate>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <thirdPartyFilename>libraries.tsv</thirdPartyFilename>
+              <!-- The name of a file in src/home/licenses/texts, and what POMs call that licence. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>Bouncy-Castle|Bouncy Castle Licence</licenseMerge>
+                <licenseMerge>BSD-2-Clause|BSD 2-Clause License</licenseMerge>
+                <licenseMerge>GPL-2.0-only|GNU General Public License, version 2</licenseMerge>
+                <licenseMerge>MIT|The MIT License</licenseMerge>
+              </licenseMerges>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
-      <!-- Jars of earlier builds must not stay on the class path. -->
+      <!-- Jars of earlier builds must not stay on the class path, and the manual is adapted only once. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>old-jars</id>
+            <id>old-archive</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>clean</goal>
@@ -101,7 +152,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/hypha/lib</directory>
+                  <directory>${project.build.directory}/hypha</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -129,6 +180,50 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <configuration>
+          <executable>${packaging.java}</executable>
+        </configuration>
+        <executions>
+          <execution>
+            <id>help-pages</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <argument>target/hypha/lib/*</argument>
+                <argument>dev.hypha.cli.HelpPages</argument>
+                <argument>target/hypha/lib/launcher/help</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>manual-and-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <argument>target/classes</argument>
+                <argument>dev.hypha.distribution.Packaging</argument>
+                <argument>..</argument>
+                <argument>target/hypha</argument>
+                <argument>target/licenses/libraries.tsv</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The tests start what the assembly has made. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -144,6 +239,16 @@
   </build>
 
   <profiles>
+    <!-- No toolchain is selected if Maven itself runs on 25, and the PATH may have another Java. -->
+    <profile>
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <packaging.java>${java.home}/bin/java</packaging.java>
+      </properties>
+    </profile>
     <!-- Without the optimizing compiler, clients encrypt too slowly to flood a node. -->
     <profile>
       <id>trial</id>

@@ -1,10 +1,13 @@
 # shellcheck shell=bash
-# The help texts of ./hypha and its commands. Those of subcommands are in the module cli.
+# The help texts of ./hypha and its commands, some of which the archive's bin/hypha prints too. Those of subcommands are
+# in the module cli.
 
-usage() {
-    cat <<'END'
-Usage: ./hypha COMMAND [ARGUMENTS]
-
+# Prints a line for each command that this launcher has.
+list_commands() {
+    local name rest
+    while read -r name rest; do
+        ! is_command "$name" || printf '  %-13s %s\n' "$name" "$rest"
+    done <<'END'
   quickstart    count the words of the JDK's own sources on three worker processes, and check the result
   dev           start a cluster with a web console and a small load on this machine
   sample        run a sample, or list them all if no name is given
@@ -29,9 +32,18 @@ Usage: ./hypha COMMAND [ARGUMENTS]
   lab           like soak, with real network faults in network namespaces (Linux, root)
   install       put Hypha into the local Maven repository, for projects of your own
   docs          make the API documentation, to read in a browser
+  cache         make the cache with which nodes and commands start sooner
   completion    print the completion of commands and options for bash and zsh
+END
+}
 
-./hypha COMMAND --help shows the options. The launcher first builds what is missing or older than its sources.
+usage() {
+    printf 'Usage: ./hypha COMMAND [ARGUMENTS]\n\n'
+    list_commands
+    cat <<'END'
+
+./hypha COMMAND --help shows the options, and ./hypha --version the version. The launcher first builds what is missing
+or older than its sources.
 
 Environment:
   JAVA_HOME          a JDK 25; if it is not set or another version, the launcher looks for one
@@ -69,7 +81,7 @@ Starts worker processes, a web console and a small load on this machine, and pri
 has a task that hangs and some that fail, and the console has a button that kills a worker. Ctrl-C ends everything, and
 no process or file remains.
 
-  --class-path JARS  your own functions, separated as in a Java class path; this option must come first
+  --class-path JARS  your own functions, separated as in a Java class path
   --nodes N          how many workers, 1 to 16 (default 3)
   --port PORT        the port of the console (default 7100, or any free one if that is taken)
   --no-load          start no tasks
@@ -80,7 +92,7 @@ usage_console() {
     cat <<'END'
 Usage: ./hypha console [--class-path JARS] --peer ENDPOINT [OPTIONS]
 
-  --class-path JARS  the functions that users can submit; this option must come first
+  --class-path JARS  the functions that users can submit
 
 END
 }
@@ -90,7 +102,7 @@ usage_completion() {
 Usage: eval "$(./hypha completion)"
 
 Makes bash or zsh complete the commands and options of hypha with the Tab key. To keep it, put that line into ~/.bashrc or
-~/.zshrc, with the whole path of hypha. Subcommands are completed once Hypha has been built.
+~/.zshrc, with the whole path of hypha. In a checkout, subcommands are completed once Hypha has been built.
 END
 }
 
@@ -112,7 +124,7 @@ Usage: ./hypha node [--class-path JARS] [OPTIONS]
        ./hypha node label | taint NODE CHANGE... --peer ENDPOINT [OPTIONS]
 
 Runs a node until it is stopped with Ctrl-C, which drains it. It offers the functions on its class path: those of the
-samples, and those of JARS (separated as in a Java class path; this option must come first).
+samples, and those of JARS (separated as in a Java class path).
 
   --config FILE       a YAML or properties file; docs/configuration.md lists the keys
   --name NAME         the node's name, unique in the cluster

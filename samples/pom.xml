@@ -120,6 +120,26 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The stream programs without any function, so that every node of the archive can run the files in jobs. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>programs</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>programs</classifier>
+              <includes>
+                <include>dev/hypha/samples/stream/**</include>
+                <include>META-INF/services/dev.hypha.stream.spi.StreamExtension</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -10,7 +10,11 @@ RUN useradd --uid 10001 --user-group --no-create-home --home-dir /var/lib/hypha 
 
 COPY lib /opt/hypha/lib
 COPY bin /opt/hypha/bin
-COPY deploy/image/pagerank.yaml LICENSE /opt/hypha/
+COPY licenses /opt/hypha/licenses
+COPY deploy/image/pagerank.yaml LICENSE NOTICE /opt/hypha/
+
+# A container makes no cache of classes by itself. It works without one, but starts more slowly.
+RUN /opt/hypha/bin/hypha cache || true
 
 # By default glibc keeps freed memory in eight arenas for each processor of the machine.
 ENV PATH=/opt/hypha/bin:$PATH LANG=C.UTF-8 MALLOC_ARENA_MAX=2

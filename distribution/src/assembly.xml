@@ -15,11 +15,14 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
+        <include>NOTICE</include>
         <include>CHANGELOG.md</include>
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>samples/jobs/**</include>
+        <include>samples/src/main/**</include>
         <include>samples/src/starter/**</include>
+        <include>integrations/spring-boot-starter/src/shop/**</include>
       </includes>
       <excludes>
         <exclude>deploy/release</exclude>
@@ -30,7 +33,34 @@
         <exclude>**/secrets.yaml</exclude>
       </excludes>
     </fileSet>
+    <!-- In lib, so that an image that copies bin and lib is whole. -->
+    <fileSet>
+      <directory>${project.basedir}/../launcher</directory>
+      <outputDirectory>lib/launcher</outputDirectory>
+    </fileSet>
+    <!-- The billing sample looks for its next version beside its jar. -->
+    <fileSet>
+      <directory>${project.basedir}/../samples/target/upgraded</directory>
+      <outputDirectory>samples/lib/upgraded</outputDirectory>
+    </fileSet>
   </fileSets>
+  <files>
+    <file>
+      <source>${project.basedir}/../samples/target/samples-${project.version}.jar</source>
+      <outputDirectory>samples/lib</outputDirectory>
+      <destName>samples.jar</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/../samples/target/samples-${project.version}-programs.jar</source>
+      <outputDirectory>samples/lib</outputDirectory>
+      <destName>programs.jar</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/../console/src/main/resources/dev/hypha/console/web/vendor/licenses.txt</source>
+      <outputDirectory>licenses</outputDirectory>
+      <destName>console.txt</destName>
+    </file>
+  </files>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>

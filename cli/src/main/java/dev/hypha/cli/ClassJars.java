@@ -41,6 +41,7 @@ final class ClassJars {
     private static final FileTime TIME = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
     private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
     private static final String MANIFEST = "META-INF/MANIFEST.MF";
+    private static final String CONVERTED = "converted for the cache of classes";
     private static final int VERSION_OFFSET = 6;
 
     private ClassJars() {}
@@ -76,6 +77,16 @@ final class ClassJars {
         return jars.toString();
     }
 
+    /// Whether a jar is one that this class has written.
+    static boolean isConverted(Path jar) throws IOException {
+        if (Files.isDirectory(jar)) {
+            return false;
+        }
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return CONVERTED.equals(zip.getComment());
+        }
+    }
+
     private static boolean isCacheable(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             Optional<? extends ZipEntry> sample = zip.stream()
@@ -98,6 +109,7 @@ final class ClassJars {
                 jar.getFileName() + "." + ProcessHandle.current().pid());
         try {
             try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(made)))) {
+                zip.setComment(CONVERTED);
                 write(folder, zip);
             }
             if (!Files.exists(jar) || Files.mismatch(made, jar) >= 0) {

@@ -38,6 +38,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         public void accept(LogFormat format) {
             use(format);
             used = format;
+            ClassPathCheck.print(text -> line(text, true));
         }
 
         @Override

@@ -22,8 +22,14 @@ public final class Main {
     ///
     /// @param arguments see `--help`
     public static void main(String[] arguments) {
-        System.exit(
-                commandLine(Surroundings.ofThisProcess(), List.of(arguments)).execute(arguments));
+        ClassPathCheck.atStart(List.of(arguments));
+        int code;
+        try {
+            code = commandLine(Surroundings.ofThisProcess(), List.of(arguments)).execute(arguments);
+        } finally {
+            ClassPathCheck.print(); // a node that has failed before its log was set up, perhaps for these reasons
+        }
+        System.exit(code);
     }
 
     /// All commands.

@@ -67,7 +67,7 @@ final class Locks {
     public static void main(String[] arguments) throws Exception {
         boolean fenced = arguments.length == 0;
         if (!fenced && !List.of(arguments).equals(List.of("--unfenced"))) {
-            System.out.println("Usage: ./hypha sample locks [--unfenced]");
+            System.out.println("Usage: hypha sample locks [--unfenced]");
             System.exit(arguments[0].matches("-h|--help") ? 0 : 2);
         }
         QuietLog.errors();

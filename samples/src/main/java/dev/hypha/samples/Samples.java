@@ -30,7 +30,7 @@ public final class Samples {
                     "three workers count growing files exactly once, and one is killed twice",
                     StreamSample::main),
             new Sample("components", "a stream of edges updates the connected components of a graph", Components::main),
-            new Sample("quickstart", "word count on three worker processes, as ./hypha quickstart", Quickstart::main));
+            new Sample("quickstart", "word count on three worker processes, as hypha quickstart", Quickstart::main));
 
     private Samples() {}
 
@@ -52,7 +52,7 @@ public final class Samples {
         QuietLog.warnings();
         if (arguments.length == 0) {
             System.out.println(
-                    "Run one with ./hypha sample NAME; each is a file in samples/src/main/java/dev/hypha/samples.");
+                    "Run one with hypha sample NAME; each is a file in samples/src/main/java/dev/hypha/samples.");
             ALL.forEach(each -> System.out.printf("  %-11s %s%n", each.name, each.about));
             return;
         }

@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
 /// the program only connects to them. [WorkerMain], [WorkerProcess], [Workers] and the shutdown hook exist only to
 /// show several processes on one machine.
 @Command(
-        name = "./hypha sample billing",
+        name = "hypha sample billing",
         sortOptions = false,
         description = {
             "Bills the customers of some hundred order files on three worker processes. Some files have faults.",

@@ -47,7 +47,7 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
                 case "--top" -> top = number(arguments, ++i, 1000);
                 default ->
                     throw new IllegalArgumentException(
-                            "no option '" + option + "'; ./hypha quickstart --help lists them");
+                            "no option '" + option + "'; hypha quickstart --help lists them");
             }
         }
         if ((kill || chaos) && nodes < 2) {
@@ -59,7 +59,7 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
                     input.equals(jdkSources)
                             ? "this JDK comes without its sources: there is no " + input
                                     + ". Install them (Debian: openjdk-25-source; Temurin has them always), or count"
-                                    + " something else: ./hypha quickstart --input DIRECTORY_OR_ZIP"
+                                    + " something else: hypha quickstart --input DIRECTORY_OR_ZIP"
                             : "there is no " + input);
         }
         if (pattern.isEmpty()) {

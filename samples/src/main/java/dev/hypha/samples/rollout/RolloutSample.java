@@ -28,7 +28,7 @@ public final class RolloutSample {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length > 0) {
-            System.out.println("Usage: ./hypha sample rollout");
+            System.out.println("Usage: hypha sample rollout");
             System.exit(arguments[0].matches("-h|--help") ? 0 : 2);
         }
         QuietLog.errors();

@@ -18,7 +18,7 @@ public final class StreamSample {
     /// Runs the sample, and exits with 1 if the results differ.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length > 0) {
-            System.out.println("Usage: ./hypha sample stream");
+            System.out.println("Usage: hypha sample stream");
             System.exit(arguments[0].matches("-h|--help") ? 0 : 2);
         }
         QuietLog.errors();

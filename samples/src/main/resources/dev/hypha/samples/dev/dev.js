@@ -33,7 +33,7 @@ export default function Dev() {
 
 function Connect({ cluster, peer }) {
   return html`
-    <pre>./hypha top --cluster ${cluster} --peer ${peer}</pre>
+    <pre>hypha top --cluster ${cluster} --peer ${peer}</pre>
     <pre>ClusterRuntime.builder().cluster("${cluster}").client().peers("${peer}").start()</pre>
-    <p>To run your own functions, start it with <code>./hypha dev --class-path JARS --no-load</code>.</p>`;
+    <p>To run your own functions, start it with <code>hypha dev --class-path JARS --no-load</code>.</p>`;
 }

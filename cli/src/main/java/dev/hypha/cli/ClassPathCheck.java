@@ -1,0 +1,199 @@
+package dev.hypha.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
+
+/// Says at the start what Java would keep quiet about: entries of the class path that it ignores, and packages of the
+/// user that Hypha has too. The script `hypha` names the user's entries in system properties.
+///
+/// It uses no library, not even the log, because the user's jars may have replaced any.
+final class ClassPathCheck {
+    static final String UNUSABLE = "HYP-PATH-001";
+
+    /// The entries of `--class-path`, which precede Hypha's.
+    static final String GIVEN = "hypha.class-path.given";
+    /// The entries that follow Hypha's.
+    static final String AFTER = "hypha.class-path.after";
+    /// The folder of [BootJars], which is among the latter.
+    static final String UNPACKED = "hypha.class-path.unpacked";
+
+    private static final int WRONG_USAGE = 2;
+    private static final ConcurrentLinkedQueue<String> UNPRINTED = new ConcurrentLinkedQueue<>();
+
+    private final Properties properties;
+    private final List<String> warnings = new ArrayList<>();
+    private final List<ClassPathEntry> before;
+    private final List<ClassPathEntry> after;
+    private final Set<Path> seen = new HashSet<>();
+    private boolean givenIsMissing;
+
+    /// Looks for entries that cannot be used.
+    ///
+    /// @param properties those of the system
+    ClassPathCheck(Properties properties) {
+        this.properties = properties;
+        before = usable(GIVEN);
+        after = usable(AFTER);
+    }
+
+    /// Checks the class path, and then runs a program other than [Main].
+    ///
+    /// @param arguments the class of the program, and its arguments
+    /// @throws ReflectiveOperationException if the program is missing or throws
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        atStart(List.of("dev"));
+        Class.forName(arguments[0])
+                .getMethod("main", String[].class)
+                .invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
+    }
+
+    /// Checks this JVM's class path for a command, and ends the process if the command would be of no use.
+    ///
+    /// A node's warnings wait for [#print], because its settings decide whether lines are text or JSON.
+    static void atStart(List<String> words) {
+        if (System.getProperty(GIVEN) == null && System.getProperty(AFTER) == null) {
+            return;
+        }
+        ClassPathCheck check = new ClassPathCheck(System.getProperties());
+        boolean serves = serves(words);
+        try {
+            if (System.getProperty(UNPACKED) != null) {
+                BootJars.deleteAtExit(Path.of(System.getProperty(UNPACKED)));
+            }
+            // Other commands load nothing of the user's that follows Hypha's jars.
+            if (serves || words.contains("submit") || System.getProperty(GIVEN) != null) {
+                UNPRINTED.addAll(check.warnings());
+            }
+        } catch (IOException e) {
+            UNPRINTED.add(UNUSABLE + " the class path could not be checked: " + e);
+        }
+        boolean refused = serves && check.hasNothingToOffer();
+        if (refused || !serves || !words.getFirst().equals("node")) {
+            print();
+        }
+        if (refused) {
+            System.exit(WRONG_USAGE);
+        }
+    }
+
+    /// Whether a command line starts a node or a console.
+    static boolean serves(List<String> words) {
+        return !words.isEmpty()
+                && Set.of("node", "console", "dev").contains(words.getFirst())
+                && (words.size() == 1 || words.get(1).startsWith("-") || words.get(1).startsWith("@"))
+                && !words.contains("--help")
+                && !words.contains("-h");
+    }
+
+    /// Prints the warnings that wait, as text.
+    static void print() {
+        print(UnaryOperator.identity());
+    }
+
+    /// Prints the warnings that wait.
+    ///
+    /// @param format makes a line of a text
+    static void print(UnaryOperator<String> format) {
+        for (String next = UNPRINTED.poll(); next != null; next = UNPRINTED.poll()) {
+            System.err.println(format.apply("hypha: " + next));
+        }
+    }
+
+    /// Whether Java ignores all of `--class-path`, and the user has no other jars.
+    boolean hasNothingToOffer() {
+        return givenIsMissing && before.isEmpty() && after.isEmpty();
+    }
+
+    /// Compares the user's packages with Hypha's, and returns all warnings. Call it once.
+    List<String> warnings() throws IOException {
+        if (before.isEmpty() && after.isEmpty()) {
+            return warnings;
+        }
+        SharedPackages shared = new SharedPackages(ClassPathEntry.of(properties.getProperty("java.class.path")).stream()
+                .takeWhile(entry -> !after.contains(entry)) // only samples follow these
+                .filter(entry -> !seen.contains(absolute(entry)))
+                .toList());
+        List<String> copies = new ArrayList<>();
+        compare(before, true, shared, copies);
+        compare(after, false, shared, copies);
+        if (!copies.isEmpty()) {
+            warnings.add(SharedPackages.CODE + " Hypha has the same version of " + SharedPackages.some(copies)
+                    + ", so it does not matter which wins; leave yours out, or they will differ after an upgrade");
+        }
+        return warnings;
+    }
+
+    private void compare(List<ClassPathEntry> entries, boolean userWins, SharedPackages shared, List<String> copies)
+            throws IOException {
+        String unpacked = properties.getProperty(UNPACKED);
+        for (ClassPathEntry entry : entries) {
+            SharedPackages.Overlap overlap = shared.with(entry);
+            boolean inBootJar = unpacked != null && entry.path().startsWith(unpacked);
+            if (!overlap.packages().isEmpty()) {
+                if (!overlap.isCopy()) {
+                    warnings.add(overlap.warning(
+                            inBootJar ? entry.name() + " in your Spring Boot jar" : entry.toString(), userWins));
+                } else if (!inBootJar) { // an application cannot leave them out
+                    copies.add(entry.toString());
+                }
+            }
+            compare(entry.named().stream().filter(it -> seen.add(absolute(it))).toList(), userWins, shared, copies);
+        }
+    }
+
+    private List<ClassPathEntry> usable(String property) {
+        String classPath = properties.getProperty(property);
+        List<ClassPathEntry> usable = new ArrayList<>();
+        for (String each : classPath == null ? new String[0] : classPath.split(":", -1)) {
+            List<ClassPathEntry> entries = ClassPathEntry.of(each);
+            if (entries.isEmpty() && property.equals(GIVEN)) {
+                // An empty folder is what a cluster has before its first functions.
+                boolean exists = Files.isDirectory(Path.of(each.substring(0, each.length() - 1)));
+                givenIsMissing |= !exists;
+                unusable(each, exists ? "matches no jar" : "is in no folder that exists");
+            }
+            for (ClassPathEntry entry : entries) {
+                boolean isNew = seen.add(absolute(entry));
+                Optional<String> problem = entry.problem();
+                if (problem.isPresent()) {
+                    givenIsMissing |= property.equals(GIVEN);
+                    unusable(entry.toString(), problem.get());
+                } else if (isNew) {
+                    usable.add(entry);
+                    warnIfFolderOfJars(entry);
+                }
+            }
+        }
+        return usable;
+    }
+
+    /// A folder of functions has `META-INF`, and may have jars beside its classes.
+    private void warnIfFolderOfJars(ClassPathEntry entry) {
+        if (entry.isFolder()
+                && !Files.exists(entry.path().resolve("META-INF"))
+                && ClassPathEntry.files(entry.path(), ".jar").stream()
+                        .anyMatch(jar -> !properties.getProperty("java.class.path").contains(jar.toString()))) {
+            warnings.add(UNUSABLE + " the class path has the folder " + entry + ", in which Java reads classes but no"
+                    + " jars; for its jars, write '" + entry + "/*' with the quotes");
+        }
+    }
+
+    private void unusable(String entry, String problem) {
+        warnings.add(UNUSABLE + " " + entry + " of the class path " + problem
+                + ", so no function is loaded from it; correct the path, or build the jar again");
+    }
+
+    private static Path absolute(ClassPathEntry entry) {
+        return entry.path().toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.hypha.cli;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Finds the packages that both a jar of the user and one of Hypha contain. They share one class loader, so only one
+/// version of each class is loaded.
+final class SharedPackages {
+    static final String CODE = "HYP-PATH-002";
+    private static final int NAMED_MAX = 3;
+
+    /// Hypha's jars by package. A package may be in several, and the first is enough to name.
+    private final Map<String, ClassPathEntry> own = new LinkedHashMap<>();
+
+    SharedPackages(List<ClassPathEntry> ownEntries) throws IOException {
+        for (ClassPathEntry entry : ownEntries) {
+            if (entry.problem().isEmpty()) {
+                for (String name : entry.packages()) {
+                    own.putIfAbsent(name, entry);
+                }
+            }
+        }
+    }
+
+    /// What an entry of the user has in common with Hypha's.
+    ///
+    /// @param user the entry of the user
+    /// @param packages the common packages, by Hypha's jar
+    record Overlap(ClassPathEntry user, Map<ClassPathEntry, SortedSet<String>> packages) {
+        /// Whether it is the same file as one of Hypha's, so that it makes no difference which one wins.
+        boolean isCopy() throws IOException {
+            for (ClassPathEntry own : packages.keySet()) {
+                // The cache of classes has changed some jars. Their names are group, artifact and version.
+                if (user.isCopyOf(own) || (ClassJars.isConverted(own.path()) && own.name().endsWith("." + user.name()))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        String warning(String userName, boolean userWins) {
+            SortedSet<String> all = new TreeSet<>();
+            packages.values().forEach(all::addAll);
+            List<String> jars =
+                    packages.keySet().stream().map(Overlap::ownName).sorted().toList();
+            return CODE + " " + userName + " and Hypha's " + some(jars) + " both contain the package "
+                    + all.first().replace('/', '.') + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : "")
+                    + (userWins
+                            ? "; yours wins, so Hypha itself may fail or stop logging"
+                            : "; Hypha's wins, so your functions may fail with NoSuchMethodError")
+                    + "; build with Hypha's version and leave yours out, or relocate yours to another package";
+        }
+
+        private static String ownName(ClassPathEntry own) {
+            return own.name().startsWith("classes") ? own.toString() : own.name(); // as in a checkout
+        }
+    }
+
+    Overlap with(ClassPathEntry user) throws IOException {
+        Set<String> inJar = user.isFolder() ? Set.of() : user.packages();
+        Map<ClassPathEntry, SortedSet<String>> shared = new LinkedHashMap<>();
+        for (String name : user.isFolder() ? own.keySet() : inJar) {
+            ClassPathEntry jar = own.get(name);
+            if (jar != null && (inJar.contains(name) || user.hasPackage(name))) {
+                shared.computeIfAbsent(jar, _ -> new TreeSet<>()).add(name);
+            }
+        }
+        return new Overlap(user, shared);
+    }
+
+    /// The first few names, and how many more there are.
+    static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(names.size(), NAMED_MAX)))
+                + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
+    }
+}

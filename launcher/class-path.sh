@@ -1,0 +1,59 @@
+# shellcheck shell=bash
+# Puts the user's jars around Hypha's own, which are in OWN_CLASS_PATH. ClassPathCheck in the module cli then says what
+# is wrong with them.
+
+# The entries of --class-path, each with a colon after it.
+GIVEN=''
+
+# Moves the values of --class-path into GIVEN, and leaves the other arguments in ARGUMENTS.
+take_class_path() {
+    ARGUMENTS=()
+    while (($# > 0)); do
+        case "$1" in
+            --class-path)
+                (($# > 1)) || die "--class-path needs the jars"
+                GIVEN+="$2:"
+                shift ;;
+            --class-path=*) GIVEN+="${1#*=}:" ;;
+            --) ARGUMENTS+=("$@"); return ;;
+            *) ARGUMENTS+=("$1") ;;
+        esac
+        shift
+    done
+}
+
+# Leaves in BOOT_JARS those files of a class path that may be executable archives of Spring Boot.
+find_boot_jars() {
+    local rest="$1:" entry file files=()
+    while [[ -n "$rest" ]]; do
+        entry="${rest%%:*}"
+        rest="${rest#*:}"
+        case "$entry" in
+            '*' | */'*') for file in "${entry%?}"*.jar; do [[ ! -f "$file" ]] || files+=("$file"); done ;;
+            *) [[ ! -f "$entry" ]] || files+=("$entry") ;;
+        esac
+    done
+    BOOT_JARS=()
+    ((${#files[@]} > 0)) || return 0
+    while IFS= read -r file; do
+        BOOT_JARS+=("$file")
+    done < <(LC_ALL=C grep -lsF -e -INF/classes/ -- "${files[@]}" || true)
+}
+
+# Leaves the whole class path in CLASS_PATH: GIVEN, Hypha's own, and then the entries of the argument, if there is one.
+join_class_path() {
+    local after="${1:-}" unpacked
+    find_boot_jars "$GIVEN$after"
+    if ((${#BOOT_JARS[@]} > 0)); then
+        # An application contains Hypha and many of its libraries, so it comes last.
+        unpacked="$("$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$OWN_CLASS_PATH" dev.hypha.cli.BootJars \
+            "${BOOT_JARS[@]}" | sed -n 's/^unpacked: //p')" || exit 1
+        if [[ -n "$unpacked" ]]; then
+            after+="${after:+:}$unpacked/classes:$unpacked/lib/*"
+            JVM_OPTIONS+=("-Dhypha.class-path.unpacked=$unpacked")
+        fi
+    fi
+    [[ -z "$GIVEN" ]] || JVM_OPTIONS+=("-Dhypha.class-path.given=${GIVEN%:}")
+    [[ -z "$after" ]] || JVM_OPTIONS+=("-Dhypha.class-path.after=$after")
+    CLASS_PATH="$GIVEN$OWN_CLASS_PATH${after:+:$after}"
+}

@@ -1,0 +1,29 @@
+# shellcheck shell=bash
+# The options of the JVM, for ./hypha and the archive's bin/hypha.
+
+# Netty loads native libraries, and Fory reads fields by Unsafe: the JVM would warn of both.
+BASIC_OPTIONS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+JVM_OPTIONS=("${BASIC_OPTIONS[@]}")
+
+# Matches options that name a file with more options, which can contain anything.
+readonly OPTION_FILES=' ["'\'']?@|VMOptionsFile|-XX:Flags'
+
+# Whether the user's own options match a pattern.
+user_sets() { [[ " ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $1 ]]; }
+
+# Adds an option, unless the user's own options match the pattern.
+unless_set() { user_sets "$1" || JVM_OPTIONS+=("$2"); }
+
+# For commands that end soon: the second compiler and the threads of G1 cost them more than they gain. Two collectors
+# are an error.
+start_lean() {
+    unless_set Tiered -XX:TieredStopAtLevel=1
+    unless_set "GC|AggressiveHeap|$OPTION_FILES" -XX:+UseSerialGC
+}
+
+# Replaces this process by Java, which so gets the signals. The first argument is the class path.
+run() {
+    local classpath="$1"
+    shift
+    exec "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" -cp "$classpath" "$@"
+}
