@@ -40,14 +40,20 @@ find_boot_jars() {
     done < <(LC_ALL=C grep -lsF -e -INF/classes/ -- "${files[@]}" || true)
 }
 
+# Prints the folder with the content of BOOT_JARS. The user's options are for the command: a debugger would wait here.
+unpack_boot_jars() {
+    env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS -u _JAVA_OPTIONS "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 \
+        "-Djava.io.tmpdir=${TMPDIR:-/tmp}" -cp "$OWN_CLASS_PATH" dev.hypha.cli.BootJars "${BOOT_JARS[@]}" |
+        sed -n 's/^unpacked: //p' # the JVM prints its own warnings here too
+}
+
 # Leaves the whole class path in CLASS_PATH: GIVEN, Hypha's own, and then the entries of the argument, if there is one.
 join_class_path() {
     local after="${1:-}" unpacked
     find_boot_jars "$GIVEN$after"
     if ((${#BOOT_JARS[@]} > 0)); then
         # An application contains Hypha and many of its libraries, so it comes last.
-        unpacked="$("$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$OWN_CLASS_PATH" dev.hypha.cli.BootJars \
-            "${BOOT_JARS[@]}" | sed -n 's/^unpacked: //p')" || exit 1
+        unpacked="$(unpack_boot_jars)" || exit 1
         if [[ -n "$unpacked" ]]; then
             after+="${after:+:}$unpacked/classes:$unpacked/lib/*"
             JVM_OPTIONS+=("-Dhypha.class-path.unpacked=$unpacked")

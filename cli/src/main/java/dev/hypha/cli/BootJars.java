@@ -32,7 +32,7 @@ final class BootJars {
     public static void main(String[] arguments) throws IOException {
         Optional<Path> folder = Optional.empty();
         try {
-            folder = Optional.of(Files.createTempDirectory("hypha-boot"));
+            folder = Optional.of(Files.createTempDirectory("hypha-boot").toRealPath());
             unpack(Stream.of(arguments).map(Path::of).toList(), folder.get());
             System.out.println("unpacked: " + folder.get());
         } catch (IOException e) {
@@ -47,6 +47,7 @@ final class BootJars {
     }
 
     static void unpack(List<Path> jars, Path folder) throws IOException {
+        Files.createDirectories(folder.resolve("classes")); // it is on the class path in any case
         for (Path jar : jars) {
             ZipFile zip;
             try {

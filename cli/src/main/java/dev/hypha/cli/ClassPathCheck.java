@@ -52,9 +52,8 @@ final class ClassPathCheck {
     /// @throws ReflectiveOperationException if the program is missing or throws
     public static void main(String[] arguments) throws ReflectiveOperationException {
         atStart(List.of("dev"));
-        Class.forName(arguments[0])
-                .getMethod("main", String[].class)
-                .invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
+        Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
+                Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 
     /// Checks this JVM's class path for a command, and ends the process if the command would be of no use.
@@ -90,7 +89,9 @@ final class ClassPathCheck {
     static boolean serves(List<String> words) {
         return !words.isEmpty()
                 && Set.of("node", "console", "dev").contains(words.getFirst())
-                && (words.size() == 1 || words.get(1).startsWith("-") || words.get(1).startsWith("@"))
+                && (words.size() == 1
+                        || words.get(1).startsWith("-")
+                        || words.get(1).startsWith("@"))
                 && !words.contains("--help")
                 && !words.contains("-h");
     }
@@ -182,7 +183,8 @@ final class ClassPathCheck {
         if (entry.isFolder()
                 && !Files.exists(entry.path().resolve("META-INF"))
                 && ClassPathEntry.files(entry.path(), ".jar").stream()
-                        .anyMatch(jar -> !properties.getProperty("java.class.path").contains(jar.toString()))) {
+                        .anyMatch(jar ->
+                                !properties.getProperty("java.class.path").contains(jar.toString()))) {
             warnings.add(UNUSABLE + " the class path has the folder " + entry + ", in which Java reads classes but no"
                     + " jars; for its jars, write '" + entry + "/*' with the quotes");
         }

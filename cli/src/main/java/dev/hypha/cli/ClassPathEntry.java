@@ -58,7 +58,8 @@ record ClassPathEntry(Path path) {
     /// Why Java ignores this entry, if it does.
     Optional<String> problem() {
         if (!Files.exists(path)) {
-            return Optional.of("does not exist" + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
+            return Optional.of("does not exist"
+                    + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
         }
         if (!Files.isReadable(path)) {
             return Optional.of("cannot be read by the user " + System.getProperty("user.name"));

@@ -36,7 +36,8 @@ final class SharedPackages {
         boolean isCopy() throws IOException {
             for (ClassPathEntry own : packages.keySet()) {
                 // The cache of classes has changed some jars. Their names are group, artifact and version.
-                if (user.isCopyOf(own) || (ClassJars.isConverted(own.path()) && own.name().endsWith("." + user.name()))) {
+                if (user.isCopyOf(own)
+                        || (ClassJars.isConverted(own.path()) && own.name().endsWith("." + user.name()))) {
                     return true;
                 }
             }

@@ -82,8 +82,11 @@ class StartScriptTest {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         }
         Files.createDirectory(project.resolve("launcher"));
-        for (String file : List.of("hypha", "launcher/help.sh", "launcher/completion.sh")) {
-            Files.copy(Path.of("..", file), project.resolve(file));
+        Files.copy(Path.of("../hypha"), project.resolve("hypha"));
+        try (Stream<Path> parts = Files.list(Path.of("../launcher"))) {
+            for (Path part : parts.toList()) {
+                Files.copy(part, project.resolve("launcher").resolve(part.getFileName()));
+            }
         }
     }
 
@@ -153,8 +156,17 @@ class StartScriptTest {
         hypha("");
         awaitCache();
         assertStartsWithoutCache(hypha("export JDK_JAVA_OPTIONS=-XX:SharedArchiveFile=own.jsa\n"));
+        assertStartsWithoutCache(hypha("export JDK_JAVA_OPTIONS=-Xshare:off\n"));
         Files.delete(project.resolve("jdk/classes.jar"));
         assertStartsWithoutCache(hypha(""));
+    }
+
+    @Test
+    void theUsersJarsComeFirstAndAreNamedForTheCheck() throws IOException, InterruptedException {
+        String said = shell("./hypha console --peer x --class-path shop.jar");
+
+        assertTrue(said.contains("-Dhypha.class-path.given=shop.jar -cp shop.jar:" + project), said);
+        assertTrue(said.endsWith("dev.hypha.cli.Main console --peer x\n"), said);
     }
 
     @Test

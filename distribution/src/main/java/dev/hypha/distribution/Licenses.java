@@ -132,7 +132,8 @@ final class Licenses {
             }
             licenses.add("[" + license + "](texts/" + license + ".txt)");
         }
-        String name = library.address().isEmpty() ? library.name() : "[" + library.name() + "](" + library.address() + ")";
+        String name =
+                library.address().isEmpty() ? library.name() : "[" + library.name() + "](" + library.address() + ")";
         return "| `" + jar + "` | " + name + " | " + String.join(", ", licenses) + " | " + String.join(", ", more)
                 + " |\n";
     }
@@ -141,7 +142,8 @@ final class Licenses {
     private String copy(String jar, String entry, byte[] bytes) throws IOException {
         // Without folders, because LICENSE and license are one name on some file systems.
         String name = entry.replace('/', '_');
-        Files.write(Files.createDirectories(folder.resolve("jars/" + jar + ".d")).resolve(name), bytes);
+        Files.write(
+                Files.createDirectories(folder.resolve("jars/" + jar + ".d")).resolve(name), bytes);
         if (NOTICE.matcher(entry).matches()) {
             notices.computeIfAbsent(new String(bytes, StandardCharsets.UTF_8).strip(), _ -> new ArrayList<>())
                     .add(jar + ": " + entry);

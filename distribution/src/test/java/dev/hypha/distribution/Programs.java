@@ -31,6 +31,7 @@ final class Programs {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PATH", HOME.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         builder.environment().put("KUBECONFIG", "/dev/null"); // no test may reach the user's cluster
+        builder.environment().put("XDG_CACHE_HOME", "/dev/null"); // nor make a cache in the background
         return builder.redirectErrorStream(true);
     }
 
