@@ -19,7 +19,7 @@ usage_cache() {
     cat <<'END'
 Usage: hypha cache
 
-Makes a cache of loaded classes, with which nodes and commands start in less than half the time. It goes into the folder
+Makes a cache of loaded classes, with which nodes and commands start in about half the time. It goes into the folder
 cache of this installation, or into ~/.cache/hypha if that is read-only. Run it again after a change of Java or of lib.
 
 Commands make a missing cache in the background, but not as a service or in a container. docs/deployment.md has more.

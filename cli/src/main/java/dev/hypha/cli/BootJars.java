@@ -18,8 +18,7 @@ import java.util.zip.ZipFile;
 
 /// Unpacks the executable archives of Spring Boot, in which a class path finds neither classes nor libraries.
 ///
-/// The script `hypha` runs it, and adds `classes` and `lib/*` of the new folder to the class path of the command. That
-/// command deletes the folder when it ends.
+/// The script `hypha` runs it, and adds `classes` and `lib/*` of the new folder to the class path of the command.
 final class BootJars {
     private static final Pattern CONTENT = Pattern.compile("(?:BOOT|WEB)-INF/((?:classes|lib)/.+)");
 
@@ -32,7 +31,7 @@ final class BootJars {
     public static void main(String[] arguments) throws IOException {
         Optional<Path> folder = Optional.empty();
         try {
-            folder = Optional.of(Files.createTempDirectory("hypha-boot").toRealPath());
+            folder = Optional.of(UnpackedFolders.create(Path.of(System.getProperty("java.io.tmpdir"))));
             unpack(Stream.of(arguments).map(Path::of).toList(), folder.get());
             System.out.println("unpacked: " + folder.get());
         } catch (IOException e) {
@@ -41,7 +40,7 @@ final class BootJars {
                     + " cannot be unpacked into a temporary folder (" + e + "), so no function in there is found; make"
                     + " that folder writable, or give the application's plain jar");
             if (folder.isPresent()) {
-                deleteAtExit(folder.get());
+                UnpackedFolders.delete(folder.get());
             }
         }
     }
@@ -80,13 +79,6 @@ final class BootJars {
         } else if (parent.endsWith("META-INF/services")) {
             Files.writeString(file, "\n", StandardOpenOption.APPEND);
             Files.write(file, bytes.readAllBytes(), StandardOpenOption.APPEND);
-        }
-    }
-
-    /// Deletes a folder after all shutdown hooks have ended: a node still loads classes while it drains.
-    static void deleteAtExit(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            all.forEach(each -> each.toFile().deleteOnExit()); // in reverse order
         }
     }
 }

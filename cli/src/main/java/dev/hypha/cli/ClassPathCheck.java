@@ -67,7 +67,7 @@ final class ClassPathCheck {
         boolean serves = serves(words);
         try {
             if (System.getProperty(UNPACKED) != null) {
-                BootJars.deleteAtExit(Path.of(System.getProperty(UNPACKED)));
+                UnpackedFolders.keep(Path.of(System.getProperty(UNPACKED)));
             }
             // Other commands load nothing of the user's that follows Hypha's jars.
             if (serves || words.contains("submit") || System.getProperty(GIVEN) != null) {
@@ -140,7 +140,8 @@ final class ClassPathCheck {
         for (ClassPathEntry entry : entries) {
             SharedPackages.Overlap overlap = shared.with(entry);
             boolean inBootJar = unpacked != null && entry.path().startsWith(unpacked);
-            if (!overlap.packages().isEmpty()) {
+            // An application is built with Hypha, and runs with its later versions too.
+            if (!overlap.packages().isEmpty() && !(inBootJar && overlap.isHyphaItself())) {
                 if (!overlap.isCopy()) {
                     warnings.add(overlap.warning(
                             inBootJar ? entry.name() + " in your Spring Boot jar" : entry.toString(), userWins));

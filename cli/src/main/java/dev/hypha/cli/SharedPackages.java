@@ -44,6 +44,12 @@ final class SharedPackages {
             return false;
         }
 
+        boolean isHyphaItself() {
+            return packages.values().stream()
+                    .flatMap(Set::stream)
+                    .allMatch(name -> (name + "/").startsWith("dev/hypha/"));
+        }
+
         String warning(String userName, boolean userWins) {
             SortedSet<String> all = new TreeSet<>();
             packages.values().forEach(all::addAll);

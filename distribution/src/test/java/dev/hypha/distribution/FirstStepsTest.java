@@ -65,9 +65,12 @@ class FirstStepsTest {
         }
         awaitOutput(submit, " 1 results");
 
-        assertEquals(1, unpacked().size());
-        node.destroy();
-        node.waitFor();
+        List<Path> ofTheNode = unpacked();
+        assertEquals(1, ofTheNode.size());
+        assertEquals(0, start("policy", "starter", "--class-path", "boot.jar").waitFor());
+        assertEquals(ofTheNode, unpacked());
+        node.destroyForcibly().waitFor();
+        assertEquals(0, start("policy", "starter", "--class-path", "boot.jar").waitFor());
         assertEquals(List.of(), unpacked());
     }
 
