@@ -32,6 +32,8 @@ final class ClassPathCheck {
 
     private final Properties properties;
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> copies = new ArrayList<>();
+    private final List<String> inBootJars = new ArrayList<>();
     private final List<ClassPathEntry> before;
     private final List<ClassPathEntry> after;
     private final Set<Path> seen = new HashSet<>();
@@ -124,9 +126,13 @@ final class ClassPathCheck {
                 .takeWhile(entry -> !after.contains(entry)) // only samples follow these
                 .filter(entry -> !seen.contains(absolute(entry)))
                 .toList());
-        List<String> copies = new ArrayList<>();
-        compare(before, true, shared, copies);
-        compare(after, false, shared, copies);
+        compare(before, true, shared);
+        compare(after, false, shared);
+        if (!inBootJars.isEmpty()) {
+            warnings.add(SharedPackages.CODE + " your Spring Boot jar has other versions of Hypha's libraries; Hypha's"
+                    + " win, so functions that need yours may fail with NoSuchMethodError. These contain the same"
+                    + " packages: " + String.join("; ", inBootJars));
+        }
         if (!copies.isEmpty()) {
             warnings.add(SharedPackages.CODE + " Hypha has the same version of " + SharedPackages.some(copies)
                     + ", so it does not matter which wins; leave yours out, or they will differ after an upgrade");
@@ -134,22 +140,21 @@ final class ClassPathCheck {
         return warnings;
     }
 
-    private void compare(List<ClassPathEntry> entries, boolean userWins, SharedPackages shared, List<String> copies)
-            throws IOException {
+    private void compare(List<ClassPathEntry> entries, boolean userWins, SharedPackages shared) throws IOException {
         String unpacked = properties.getProperty(UNPACKED);
         for (ClassPathEntry entry : entries) {
             SharedPackages.Overlap overlap = shared.with(entry);
-            boolean inBootJar = unpacked != null && entry.path().startsWith(unpacked);
-            // An application is built with Hypha, and runs with its later versions too.
-            if (!overlap.packages().isEmpty() && !(inBootJar && overlap.isHyphaItself())) {
-                if (!overlap.isCopy()) {
-                    warnings.add(overlap.warning(
-                            inBootJar ? entry.name() + " in your Spring Boot jar" : entry.toString(), userWins));
-                } else if (!inBootJar) { // an application cannot leave them out
-                    copies.add(entry.toString());
+            if (unpacked != null && entry.path().startsWith(unpacked)) {
+                // An application cannot leave copies out, and runs with later versions of Hypha too.
+                if (!overlap.packages().isEmpty() && !overlap.isHyphaItself() && !overlap.isCopy()) {
+                    inBootJars.add(overlap.jars(entry.name()));
                 }
+            } else if (overlap.isCopy()) {
+                copies.add(entry.toString());
+            } else if (!overlap.packages().isEmpty()) {
+                warnings.add(overlap.warning(userWins));
             }
-            compare(entry.named().stream().filter(it -> seen.add(absolute(it))).toList(), userWins, shared, copies);
+            compare(entry.named().stream().filter(it -> seen.add(absolute(it))).toList(), userWins, shared);
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.hypha.cli;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Finds the packages that both a jar of the user and one of Hypha contain. They share one class loader, so only one
@@ -14,14 +15,14 @@ final class SharedPackages {
     static final String CODE = "HYP-PATH-002";
     private static final int NAMED_MAX = 3;
 
-    /// Hypha's jars by package. A package may be in several, and the first is enough to name.
-    private final Map<String, ClassPathEntry> own = new LinkedHashMap<>();
+    /// Hypha's jars by package.
+    private final Map<String, List<ClassPathEntry>> own = new LinkedHashMap<>();
 
     SharedPackages(List<ClassPathEntry> ownEntries) throws IOException {
         for (ClassPathEntry entry : ownEntries) {
             if (entry.problem().isEmpty()) {
                 for (String name : entry.packages()) {
-                    own.putIfAbsent(name, entry);
+                    own.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
                 }
             }
         }
@@ -31,7 +32,7 @@ final class SharedPackages {
     ///
     /// @param user the entry of the user
     /// @param packages the common packages, by Hypha's jar
-    record Overlap(ClassPathEntry user, Map<ClassPathEntry, SortedSet<String>> packages) {
+    record Overlap(ClassPathEntry user, Map<ClassPathEntry, NavigableSet<String>> packages) {
         /// Whether it is the same file as one of Hypha's, so that it makes no difference which one wins.
         boolean isCopy() throws IOException {
             for (ClassPathEntry own : packages.keySet()) {
@@ -50,17 +51,24 @@ final class SharedPackages {
                     .allMatch(name -> (name + "/").startsWith("dev/hypha/"));
         }
 
-        String warning(String userName, boolean userWins) {
-            SortedSet<String> all = new TreeSet<>();
+        String warning(boolean userWins) {
+            NavigableSet<String> all = new TreeSet<>();
             packages.values().forEach(all::addAll);
-            List<String> jars =
-                    packages.keySet().stream().map(Overlap::ownName).sorted().toList();
-            return CODE + " " + userName + " and Hypha's " + some(jars) + " both contain the package "
+            return CODE + " " + jars(user.toString()) + " both contain the package "
                     + all.first().replace('/', '.') + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : "")
                     + (userWins
                             ? "; yours wins, so Hypha itself may fail or stop logging"
                             : "; Hypha's wins, so your functions may fail with NoSuchMethodError")
                     + "; build with Hypha's version and leave yours out, or relocate yours to another package";
+        }
+
+        /// Names the jars of both sides.
+        String jars(String userName) {
+            return userName + " and Hypha's "
+                    + some(packages.keySet().stream()
+                            .map(Overlap::ownName)
+                            .sorted()
+                            .toList());
         }
 
         private static String ownName(ClassPathEntry own) {
@@ -70,11 +78,12 @@ final class SharedPackages {
 
     Overlap with(ClassPathEntry user) throws IOException {
         Set<String> inJar = user.isFolder() ? Set.of() : user.packages();
-        Map<ClassPathEntry, SortedSet<String>> shared = new LinkedHashMap<>();
+        Map<ClassPathEntry, NavigableSet<String>> shared = new LinkedHashMap<>();
         for (String name : user.isFolder() ? own.keySet() : inJar) {
-            ClassPathEntry jar = own.get(name);
-            if (jar != null && (inJar.contains(name) || user.hasPackage(name))) {
-                shared.computeIfAbsent(jar, _ -> new TreeSet<>()).add(name);
+            List<ClassPathEntry> jars = own.get(name);
+            if (jars != null && (inJar.contains(name) || user.hasPackage(name))) {
+                jars.forEach(
+                        jar -> shared.computeIfAbsent(jar, _ -> new TreeSet<>()).add(name));
             }
         }
         return new Overlap(user, shared);

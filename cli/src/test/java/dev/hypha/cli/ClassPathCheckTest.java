@@ -135,7 +135,9 @@ class ClassPathCheckTest {
         properties.setProperty(ClassPathCheck.UNPACKED, unpacked.toString());
         assertOneWarning(
                 check(shop.toString(), unpacked + "/classes:" + unpacked + "/lib/*"),
-                "HYP-PATH-002 io-1.jar in your Spring Boot jar and Hypha's io-2.jar");
+                "HYP-PATH-002 your Spring Boot jar has other versions");
+        String warning = check(null, unpacked + "/lib/*").warnings().getFirst();
+        assertTrue(warning.endsWith("packages: io-1.jar and Hypha's io-2.jar"), warning);
     }
 
     @Test
