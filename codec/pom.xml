@@ -29,5 +29,9 @@
       <groupId>org.apache.fory</groupId>
       <artifactId>fory-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@ import dev.hypha.spi.WireException;
 import java.util.Optional;
 import org.apache.fory.serializer.StringEncodingUtils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /// Checks that the JVM lets Fory into the JDK's classes, by `sun.misc.Unsafe` or by an opened `java.lang.invoke`.
 ///
@@ -40,7 +41,7 @@ final class JdkAccess {
         // The probe would make the JVM print its own warning for a program that may never need Fory.
         boolean mayBeDenied = mode == null ? Runtime.version().feature() > ALLOWING_JDK : mode.equals("deny");
         if (mayBeDenied && Probe.DENIED) {
-            System.getLogger(ForyCodec.class.getName()).log(System.Logger.Level.ERROR, PROBLEM);
+            LoggerFactory.getLogger(ForyCodec.class).error(PROBLEM);
         }
     }
 

@@ -34,10 +34,12 @@ class MetricsTest {
 
     private static Set<String> facts(ClassLoader loader) throws ReflectiveOperationException {
         Set<String> facts = new TreeSet<>();
-        for (Object metric : (List<?>) Reflected.type(loader, PACKAGE + "HyphaMetrics").call("all").value()) {
+        for (Object metric : (List<?>)
+                Reflected.type(loader, PACKAGE + "HyphaMetrics").call("all").value()) {
             Reflected its = new Reflected(metric);
             Object name = its.call("name").value();
-            facts.add(name + " is a " + its.call("kind").value() + " in " + its.call("unit").value());
+            facts.add(name + " is a " + its.call("kind").value() + " in "
+                    + its.call("unit").value());
             ((List<?>) its.call("attributes").value()).forEach(key -> facts.add(name + " has " + key));
         }
         for (String keys : List.of("HyphaAttributes", "SpanAttributes")) {

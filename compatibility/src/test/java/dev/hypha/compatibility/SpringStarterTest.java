@@ -51,7 +51,9 @@ class SpringStarterTest {
             facts.add("the property %s, a %s, by default %s"
                     .formatted(property.get("name"), property.get("type"), property.get("defaultValue")));
         }
-        for (String name : new String(read(files, CONFIGURATIONS), StandardCharsets.UTF_8).lines().toList()) {
+        for (String name : new String(read(files, CONFIGURATIONS), StandardCharsets.UTF_8)
+                .lines()
+                .toList()) {
             facts.add("the auto-configuration " + name);
             ClassFile.of().parse(read(files, name.replace('.', '/') + ".class")).methods().stream()
                     .filter(SpringStarterTest::isBean)

@@ -90,12 +90,10 @@ public final class TypedPath {
             return Optional.of(special.group());
         }
         if (WARNED.size() < WARNINGS_MAX && WARNED.add(text)) {
-            System.getLogger(TypedPath.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            CODE + " the path '" + text + "' is taken literally, because "
-                                    + Path.of(text).toAbsolutePath()
-                                    + " exists; move that to the place that was meant, and write the whole path");
+            NodeLog.of(TypedPath.class)
+                    .warn(CODE + " the path '" + text + "' is taken literally, because "
+                            + Path.of(text).toAbsolutePath()
+                            + " exists; move that to the place that was meant, and write the whole path");
         }
         return Optional.empty();
     }

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -17,7 +19,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /// Reads a text in YAML or JSON into a tree. No objects are constructed from it.
 public final class YamlDocument {
-    private static final System.Logger LOG = System.getLogger(YamlDocument.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(YamlDocument.class);
 
     /// A comment as Java has it. In `http://host` and `views/*`, no blank precedes the slash.
     private static final Pattern FOREIGN_COMMENT = Pattern.compile("(?<![^\\s,{\\[\uFEFF])/[/*].*");
@@ -55,7 +57,7 @@ public final class YamlDocument {
         }
         document.problems.forEach(problems);
         for (String each : document.warnings) {
-            LOG.log(System.Logger.Level.WARNING, "HYP-TEXT-002 " + document.settings.getLabel() + ": " + each);
+            LOG.warn("HYP-TEXT-002 {}: {}", document.settings.getLabel(), each);
         }
         return root;
     }
