@@ -17,7 +17,9 @@ public record FunctionWaits(List<String> awaited, Duration longestOwnRun) {
         awaited = List.copyOf(awaited);
     }
 
-    /// @param started the tasks of one function that have started
+    /// Sums up the tasks of one function.
+    ///
+    /// @param started its tasks that have started
     /// @return empty if none of them waits for calls
     static Optional<FunctionWaits> of(Collection<Execution> started) {
         long longestOwn = started.stream()
