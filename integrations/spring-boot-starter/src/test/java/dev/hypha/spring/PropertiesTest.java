@@ -40,6 +40,17 @@ class PropertiesTest {
     }
 
     @Test
+    void theApplicationsVersionIsSpringsUnlessItIsSet() throws IOException {
+        String yaml = "spring.application.version: 1.4.0\n";
+        assertEquals("1.4.0", read(yaml, Map.of()).applicationVersion().orElseThrow());
+        assertEquals(
+                "blue",
+                read(yaml + "hypha.application-version: blue", Map.of())
+                        .applicationVersion()
+                        .orElseThrow());
+    }
+
+    @Test
     void aFileMeansTheSameBelowHypha(@TempDir Path folder) throws IOException {
         String yaml = """
                 cluster: shop

@@ -52,6 +52,10 @@ final class PropertyReader {
         if (!given.contains("mode") && given.stream().noneMatch(OF_A_CLUSTER.asMatchPredicate())) {
             values.put("mode", "local", "the default");
         }
+        if (!given.contains("application-version")) {
+            first(ConfigurationPropertyName.of("spring.application.version"))
+                    .ifPresent(property -> put("application-version", property));
+        }
         reportUnknown();
         return values.read(PropertyNames.otherVariables(environment.getSystemEnvironment()));
     }
