@@ -87,7 +87,12 @@ class ServicesJsonTest {
                 folder.resolve("graph.yaml"),
                 "{name: parts, source: {type: edges, path: '%s/edges.txt'}, algorithm: {name: wcc}}".formatted(folder));
         String[] place = {"--peer", node.endpoint(), "--cluster", "shop"};
-        Commands.run(Commands.of(ServicesJsonTest.class.getClassLoader()), place, "job", "submit", graph.toString());
+        CommandLine commands = Commands.of(ServicesJsonTest.class.getClassLoader());
+        // On a busy machine, the first start of a master can take longer than a command waits.
+        String store = "--option=path=" + folder + "/checkpoints";
+        Eventually.await(() ->
+                commands.execute("job", "master", "--store=file", store, place[0], place[1], place[2], place[3]) == 0);
+        Commands.run(commands, place, "job", "submit", graph.toString());
     }
 
     private static void completePlan() throws Exception {
