@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// as well come from a row of bad inputs, so there are two steps:
 ///
 /// 1. After [#FAILURES_IN_ROW] failures the node is *skipped*, except for one trial call after each pause. If the
-/// inputs
-///    are bad, the other nodes now fail too, and everything is forgotten.
+///    inputs are bad, the other nodes now fail too, and everything is forgotten.
 /// 2. It is *avoided*, which is reported, when its failed calls have succeeded elsewhere, or when more trials have
 ///    failed than the failures of other nodes can explain.
 ///

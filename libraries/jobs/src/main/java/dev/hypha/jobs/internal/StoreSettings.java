@@ -18,9 +18,8 @@ public record StoreSettings(String store, Map<String, String> options) {
         options = Map.copyOf(options);
     }
 
-    /// Whether nodes can share a kind of store. For `rocksdb` the answer needs no artifact, so that nobody is told to
-    /// add
-    /// one that is then refused.
+    /// Whether nodes can share a kind of store. For `rocksdb` the answer needs no artifact, so that nobody adds one
+    /// that is then refused.
     ///
     /// @throws dev.hypha.checkpoint.CheckpointException if there is no such kind
     public static boolean isShared(String store) {
