@@ -38,6 +38,7 @@ class ConfigProblemsTest {
             names = {
                 "CLUSTER",
                 "APPLICATION_VERSION",
+                "LOG_CONTEXT_KEYS",
                 "SECURITY_POLICY",
                 "CERTIFICATE",
                 "KEY",
