@@ -87,10 +87,10 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         if (isBroken) {
             node.health().failed(call, where(), failure);
         }
-        // After a lost connection, the node of a key may have the outcome.
-        if (isBroken
-                || (failure.mayHaveRun()
-                        && call.call().options().idempotencyKey().isEmpty())) {
+        // The node of a key must learn of a success, and may have one after a lost connection. So such a call leaves it
+        // only when it has thrown there twice. All callers then take the same way, and still share each run.
+        boolean hasKey = call.call().options().idempotencyKey().isPresent();
+        if (hasKey ? isBroken && call.attempt() > 1 : failure.mayHaveRun()) {
             call.extras().failedAt(where());
         }
     }

@@ -1,5 +1,6 @@
 package dev.hypha.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,6 +45,21 @@ abstract class BrokenNodesSuite extends ContractSuite {
             assertTrue(System.nanoTime() - end < 0, "the node gets no calls again");
         }
         assertFalse(reason(cluster, call, broken).contains("avoided"));
+    }
+
+    @Test
+    void aKeyLeavesItsBrokenNodeAfterTwoAttemptsAndStillRunsOnce() throws InterruptedException {
+        ClusterFixture cluster = severalWorkers(FixtureSpec.of(3));
+        Probe probe = Probe.create();
+        Call<String> any = BadFunctionsCalls.brokenOn(probe.name(), "").idempotencyKey("may");
+        String home =
+                cluster.caller().explain(any.on(WORKERS)).chosen().orElseThrow().name();
+        Call<String> call = BadFunctionsCalls.brokenOn(probe.name(), home)
+                .idempotencyKey("may")
+                .retrying(RetriedFunctions.attempts(3));
+        String other = result(spawn(cluster, call));
+        assertEquals(other, result(spawn(cluster, call)));
+        assertEquals(List.of(home, home, other), probe.marks());
     }
 
     @Test
