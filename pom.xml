@@ -542,9 +542,8 @@
                 <execution>
                   <id>default-compile</id>
                   <configuration>
-                    <!-- Within Maven's JVM, javac silently skips the checks of doc comments. -->
-                    <fork>true</fork>
                     <compilerArgs combine.children="append">
+                      <!-- Within Maven's JVM this misses the links of Markdown comments: DocLinksTest checks those. -->
                       <arg>-Xdoclint:all/protected,-missing</arg>
                       <arg>-Xplugin:ErrorProne ${errorprone.args} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hypha -XepOpt:NullAway:JSpecifyMode=true</arg>
                     </compilerArgs>
