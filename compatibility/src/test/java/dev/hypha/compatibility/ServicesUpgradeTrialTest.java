@@ -11,6 +11,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The three members of a Raft group run a stream job, and are upgraded one by one over mutual TLS. Each restarts under
 /// its name and with its folder, as `docs/operations.md` describes.
+///
+/// It takes minutes, so only `./hypha trial upgrade` runs it. The build checks the same files and messages one by one.
+@EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
 @Timeout(600)
 class ServicesUpgradeTrialTest {
     @TempDir
@@ -34,10 +37,8 @@ class ServicesUpgradeTrialTest {
         }
     }
 
-    /// Each loss takes as long as the others need to notice it, so the build leaves this out.
     @ParameterizedTest
     @MethodSource("states")
-    @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
     void upgradeSurvivesKilledNodesOfBothVersions(ReleasedState state) throws Exception {
         Program today = Program.withStream("today", ClassPath.all());
         try (BusyCluster cluster = new BusyCluster(folder)) {

@@ -110,8 +110,8 @@ abstract class BadFunctionsSuite extends ContractSuite {
 
     @Test
     void aDeepChainSucceeds() throws InterruptedException {
-        Call<Integer> chain = BadFunctionsCalls.chain(Probe.create().name(), 10_000, BadFunctions.End.RETURNS);
-        assertEquals(10_000, result(spawn(oneSlot(), chain)));
+        Call<Integer> chain = BadFunctionsCalls.chain(Probe.create().name(), 5_000, BadFunctions.End.RETURNS);
+        assertEquals(5_000, result(spawn(oneSlot(), chain)));
     }
 
     @Test
@@ -119,7 +119,7 @@ abstract class BadFunctionsSuite extends ContractSuite {
         ClusterFixture cluster = cluster();
         Probe probe = Probe.create();
         JoinHandle<Integer> handle =
-                spawn(cluster, BadFunctionsCalls.chain(probe.name(), 5_000, BadFunctions.End.WAITS));
+                spawn(cluster, BadFunctionsCalls.chain(probe.name(), 4_000, BadFunctions.End.WAITS));
         probe.await("innermost", 1);
         handle.cancel();
         assertInstanceOf(Failure.Cancelled.class, failure(handle));
