@@ -74,7 +74,7 @@ class JobHandoverTest {
             Commands.run(commands, place, "job", "submit", "--detach", job.toString());
             until(commands, place, "checkpoint of superstep", "job", "status", name);
             one.terminate();
-            String ended = until(commands, place, "done", "job", "status", name);
+            String ended = until(commands, place, "state      done", "job", "status", name);
             assertTrue(ended.contains("recover"), () -> "it ended before the node left: " + ended);
         }
         return read(folder.resolve(name));

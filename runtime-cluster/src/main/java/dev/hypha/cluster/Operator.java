@@ -214,6 +214,7 @@ public final class Operator {
     /// permission `read-state`.
     ///
     /// ```java
+    /// JoinHandle<Long> report = runtime.spawn(WordCountCalls.words("to be"));
     /// runtime.operator().fanOut(report.id()).answered().values().stream().findAny()
     ///         .ifPresent(calls -> System.out.println(calls.succeeded() + " of " + calls.total()));
     /// ```
