@@ -22,7 +22,6 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,8 +73,8 @@ final class CalleeSession implements FrameHandler {
     private final Map<Long, CallMemory.Share> arriving = new HashMap<>();
 
     private final CallNumbers numbers = new CallNumbers();
-    private @Nullable RemoteExecution starting;
-    private List<RemoteExecution> startingMore = new ArrayList<>();
+    private final ReadBatch batch;
+
     private volatile boolean closed;
     /// The required resources of queued calls for which no ROOM was sent yet. Unused if the caller does not know
     /// ROOM.
@@ -92,6 +91,7 @@ final class CalleeSession implements FrameHandler {
         this.callers = new CallersTable(connection.peer().identity());
         this.inlets = new ChannelInlets(node.channels(), connection, callers);
         this.orphans = new OrphanedCalls(node, connection.peer());
+        this.batch = new ReadBatch(node.executions());
         this.plain = SpawnOptions.plain(callers.direct());
         this.takesOffers = knows(Features.OFFERS);
     }
@@ -226,7 +226,7 @@ final class CalleeSession implements FrameHandler {
 
     private void admit(RemoteExecution execution) {
         switch (node.executions().admit(execution)) {
-            case RUN -> startSoon(execution);
+            case RUN -> batch.add(execution);
             case WAIT -> queued(execution);
             case FULL -> execution.refuse(node.full());
             case SETTLED -> {
@@ -298,39 +298,9 @@ final class CalleeSession implements FrameHandler {
         }
     }
 
-    // ---- starting the calls of one read
-
-    /// Starts a call after all frames that arrived with it are read.
-    private void startSoon(RemoteExecution execution) {
-        if (starting == null) {
-            starting = execution;
-        } else {
-            startingMore.add(execution);
-        }
-    }
-
-    /// A single call is started from here. Several calls are started from a virtual thread: it is cheaper to
-    /// schedule virtual threads from there, and all of them are scheduled before the first one has an outcome to
-    /// send.
     @Override
     public void onReadComplete() {
-        @Nullable RemoteExecution first = starting;
-        if (first == null) {
-            return;
-        }
-        starting = null;
-        if (startingMore.isEmpty()) {
-            node.executions().startThread(first);
-            return;
-        }
-        List<RemoteExecution> more = startingMore;
-        startingMore = new ArrayList<>(more.size());
-        Thread.startVirtualThread(() -> {
-            node.executions().startThread(first);
-            for (RemoteExecution each : more) {
-                node.executions().startThread(each);
-            }
-        });
+        batch.start();
     }
 
     // ---- called by executions
@@ -435,6 +405,7 @@ final class CalleeSession implements FrameHandler {
     @Override
     public void onClosed(CloseReason reason) {
         closed = true;
+        ErrorGuard.untilMemory(batch::start); // calls of a read that broke off hold slots
         arriving.values().forEach(CallMemory.Share::release);
         arriving.clear();
         node.events().connectionClosed(connection, false);
