@@ -73,6 +73,23 @@ class StartAndStopTest {
     }
 
     @Test
+    void heldCallsWhoseCallerHasLeftStayHeldAndShareTheirKey() throws InterruptedException {
+        ClusterRuntime worker = start(worker("a").holdCalls());
+        ClusterRuntime client = start(ClusterRuntime.builder().client());
+        probe.open();
+        Call<String> call = StartAndStopTestCalls.report(probe.name()).idempotencyKey("may");
+        client.detach(call);
+        client.detach(call);
+        probe.await("held calls", () -> worker.tasks().size() == 2);
+        client.drain(Duration.ZERO);
+        probe.await("the end of the connection", () -> worker.services().peers().isEmpty());
+        assertEquals(0, probe.count("started"));
+        worker.acceptCalls();
+        probe.await("their end", () -> worker.tasks().isEmpty());
+        assertEquals(1, probe.count("started"));
+    }
+
+    @Test
     void aHeldCallMovesToANodeThatIsReady() throws InterruptedException {
         ClusterRuntime worker = start(worker("a").holdCalls());
         probe.open();

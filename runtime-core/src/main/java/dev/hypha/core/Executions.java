@@ -97,12 +97,15 @@ final class Executions {
 
     /// Admits the calls that were held, and from now on all others.
     void acceptHeld() {
-        for (RemoteExecution each : held.end()) {
-            if (isToRun(each)) {
-                admitAfterWaiting(each);
-            } else {
-                checkWaiting(each);
-            }
+        held.end().forEach(this::admitAgain);
+    }
+
+    /// Admits a call that was held, or has lost its caller. It may not have registered its key yet.
+    void admitAgain(RemoteExecution execution) {
+        if (held.enter(execution) != Gate.Entry.WAIT && (execution.family().keyed() != null || isToRun(execution))) {
+            admitAfterWaiting(execution);
+        } else {
+            checkWaiting(execution);
         }
     }
 

@@ -116,7 +116,7 @@ final class OrphanedCalls {
                         .replayWindow(caller.hello())
                         .keep(execution.id().sequence());
             }
-            node.executions().admitAfterWaiting(execution);
+            node.executions().admitAgain(execution);
         } else {
             execution.refuse(new Failure.NotStarted("the connection to its caller "
                     + caller.hello().node() + " ended while it waited here, and that node may have placed it again"));
