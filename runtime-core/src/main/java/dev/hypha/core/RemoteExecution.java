@@ -277,11 +277,12 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     /// too, and this thread would nest once for each call of the queue.
     void askToProceed() {
         setBits(AWAITING_PROCEED);
-        if (session.isClosed() && detached() && !has(ADOPTED) && !isStopping()) {
+        boolean isOrphan = session.isClosed() && !has(ADOPTED); // read once: the session may close meanwhile
+        if (isOrphan && detached() && !isStopping()) {
             Thread.startVirtualThread(() -> session.orphans().add(this));
             return;
         }
-        if (isStopping() || (session.isClosed() && !has(ADOPTED))) {
+        if (isStopping() || isOrphan) {
             Thread.startVirtualThread(this::withdraw); // it may have been asked to stop before it waited for anything
             return;
         }
