@@ -9,6 +9,7 @@ import dev.hypha.Strategy;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.testkit.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,8 @@ class DetachedCallsTest {
         @Override
         public void configure(String name, ClusterRuntimeBuilder node) {
             node.options(NodeOptions.DEFAULT.withConcurrency(1).withDrainTimeout(Duration.ofMillis(100)));
+            // With the test kit's times, a busy machine makes healthy nodes suspect, and calls in doubt do not run.
+            node.membership(new MembershipOptions(1_000, 500, 3, 40, 3, 2_000, 1, 3, 3_000, 100, 3_600_000, 16 * 1024));
         }
     }
 
