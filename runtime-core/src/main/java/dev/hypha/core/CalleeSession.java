@@ -65,6 +65,7 @@ final class CalleeSession implements FrameHandler {
     private final SpawnOptions plain;
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
+    private final SentFailures sentFailures = new SentFailures();
     private final CallNews news = new CallNews();
     private final IdRing<RemoteExecution> executions = new IdRing<>();
     /// Calls whose CANCEL has arrived before them.
@@ -414,6 +415,9 @@ final class CalleeSession implements FrameHandler {
         forgetIfOver();
         inlets.onClosed(reason);
         orphans.closed(reason);
+        if (reason.kind() != CloseReason.Kind.LOCAL) { // this side sends all outcomes before it closes
+            ErrorGuard.untilMemory(sentFailures::warn);
+        }
         leaveCalls();
     }
 
@@ -431,5 +435,9 @@ final class CalleeSession implements FrameHandler {
 
     OrphanedCalls orphans() {
         return orphans;
+    }
+
+    SentFailures sentFailures() {
+        return sentFailures;
     }
 }

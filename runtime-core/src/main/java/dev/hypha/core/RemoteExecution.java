@@ -193,6 +193,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
         failure = why;
         recordEnd(why);
+        if (detached() && why.mayHaveRun() && !(why instanceof Failure.Moved)) {
+            session.sentFailures().add(this, why); // first: the session may close after the next check
+        }
         if (session.isClosed() || (why.mayHaveRun() && !session.knows(Features.ORPHANS))) {
             warnIfDetached(why); // its caller is gone, or is older and does not
         }
@@ -242,7 +245,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
     }
 
-    private void warnIfDetached(Failure why) {
+    void warnIfDetached(Failure why) {
         if (detached() && (why.mayHaveRun() || !session.orphans().isCallerBack()) && (setBits(WARNED) & WARNED) == 0) {
             DetachedFailures.warn(node.id(), function, id(), name(), why);
         }

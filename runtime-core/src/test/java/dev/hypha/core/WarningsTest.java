@@ -90,6 +90,18 @@ class WarningsTest {
     }
 
     @Test
+    void theCalleeLogsItIfTheCallerGoesJustAfterTheOutcomeWasSent() throws InterruptedException {
+        Node callee = node("callee");
+        Node caller = callerOf(callee);
+        TaskId id = caller.detach(TestFunctionsCalls.fail("no rate for June").on(Placement.onNode(callee.id())));
+        line(id + " has failed");
+        caller.kill();
+        assertTrue(Quiet.await(
+                ChannelFixture.WAIT, () -> log.with(id + " has failed").size() == 2));
+        assertTrue(log.with(id + " has failed").getLast().startsWith("WARNING HYP-CALL-018 node callee"));
+    }
+
+    @Test
     void aDrainNamesTheCallsThatItCutsOff() throws InterruptedException {
         Node node = node("node");
         JoinHandle<Void> handle = node.spawn(TestFunctionsCalls.sleep(600_000).named("the nightly run"));

@@ -1,0 +1,39 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/// The failed detached calls whose outcomes a callee has just sent. Nothing acknowledges an outcome, and a caller that
+/// leaves or dies at that moment never reads it, so the callee logs these failures too if the connection ends soon.
+final class SentFailures {
+    /// A connection can be silent this long before it ends.
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private static final int KEPT_MAX = 1_000;
+
+    private record Sent(RemoteExecution call, Failure why, long atNanos) {}
+
+    private final Deque<Sent> sent = new ArrayDeque<>();
+
+    synchronized void add(RemoteExecution call, Failure why) {
+        forgetOld();
+        sent.addLast(new Sent(call, why, System.nanoTime()));
+    }
+
+    /// Logs the recent failures, because the connection has ended.
+    synchronized void warn() {
+        forgetOld();
+        sent.forEach(each -> each.call().warnIfDetached(each.why()));
+        sent.clear();
+    }
+
+    private void forgetOld() {
+        long now = System.nanoTime();
+        while (!sent.isEmpty()
+                && (sent.size() > KEPT_MAX || now - sent.getFirst().atNanos() > KEPT_NANOS)) {
+            sent.removeFirst();
+        }
+    }
+}
