@@ -21,6 +21,7 @@
   <!-- The last folder = artifactId, in the order of dependency. -->
   <modules>
     <module>annotations</module>
+    <module>testkit-support</module>
     <module>runtime-api</module>
     <module>processor</module>
     <module>codec</module>
@@ -62,6 +63,7 @@
     <module>integrations/stream-jdbc</module>
     <module>cli</module>
     <module>samples</module>
+    <module>system-tests</module>
     <module>distribution</module>
     <module>bench</module>
     <module>compatibility</module>
@@ -75,6 +77,8 @@
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
     <argLine>--enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
+    <!-- Set by the profile coverage. -->
+    <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free or hot code clear this. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
 
@@ -90,6 +94,7 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.22.4</jackson.version>
     <javapoet.version>0.22.0</javapoet.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
@@ -407,6 +412,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <argLine>${argLine} @{test.agent}</argLine>
+            <!-- For the JVMs that tests start: see SharedClasses in testkit. -->
+            <systemPropertyVariables>
+              <hypha.test.archives>${project.build.directory}/class-archives</hypha.test.archives>
+            </systemPropertyVariables>
+          </configuration>
         </plugin>
         <!-- `./hypha docs`: the API of what programs use, in target/reports/apidocs. -->
         <plugin>
@@ -414,7 +426,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>processor,testkit,fuzz,cli,samples,distribution,bench,compatibility,bom</skippedModules>
+            <skippedModules>processor,testkit,testkit-support,fuzz,cli,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->
@@ -596,6 +608,34 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- For .ci/coverage. All JVMs of all modules append to one file. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <destFile>${maven.multiModuleProjectDirectory}/target/coverage/jacoco.exec</destFile>
+                  <includes>
+                    <include>dev.hypha.*</include>
+                  </includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -123,6 +123,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>testkit-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>observability</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -14,11 +14,6 @@
   <name>Hypha :: samples</name>
   <description>Runnable examples</description>
 
-  <properties>
-    <!-- As ./hypha and the worker processes run. -->
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} -Dhypha.samples.brief=true</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>
@@ -57,11 +52,6 @@
       <groupId>dev.hypha</groupId>
       <artifactId>testkit</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

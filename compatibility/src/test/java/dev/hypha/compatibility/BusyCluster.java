@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.compatibility.Program.Running;
 import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Hold;
@@ -15,6 +14,7 @@ import dev.hypha.stream.StreamSpec;
 import dev.hypha.stream.SubmittedStream;
 import dev.hypha.testkit.FreePorts;
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class BusyCluster implements AutoCloseable {
     private final Path folder;
     private final Visits visits;
     private final Map<String, String> endpoints = new TreeMap<>();
-    private final Map<String, Running> running = new TreeMap<>();
+    private final Map<String, ChildJvm> running = new TreeMap<>();
     private final AtomicLong counted = new AtomicLong();
     private final FutureTask<Void> counter = new FutureTask<>(this::count);
     private ClusterRuntime client;
@@ -117,7 +117,7 @@ final class BusyCluster implements AutoCloseable {
     /// Stops a node with SIGTERM while the job has new input. The other two must then accept a write.
     void drain(String node) throws Exception {
         visits.add();
-        running.get(node).terminate();
+        running.get(node).terminateAndWait();
         awaitCounting();
     }
 
@@ -132,7 +132,7 @@ final class BusyCluster implements AutoCloseable {
         try {
             Eventually.await(
                     () -> {
-                        running.values().forEach(Running::assertRuns);
+                        running.values().forEach(ChildJvm::assertRuns);
                         return job.status();
                     },
                     status -> Set.copyOf(status.workers()).equals(Set.copyOf(NODES))
@@ -174,7 +174,7 @@ final class BusyCluster implements AutoCloseable {
     @Override
     public void close() {
         counter.cancel(true);
-        running.values().forEach(Running::close);
+        running.values().forEach(ChildJvm::close);
         if (client != null) {
             client.kill();
         }

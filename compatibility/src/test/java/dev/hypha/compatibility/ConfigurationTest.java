@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -71,11 +71,11 @@ class ConfigurationTest {
     @Timeout(300)
     void commandsFindTheClusterAsBefore() throws Exception {
         Program program = Program.build("today", "then", ClassPath.all());
-        try (Running node = program.node(1)) {
+        try (ChildJvm node = program.node(1)) {
             String peers = node.endpoint() + "," + node.endpoint();
             Map<String, String> variables = Map.of("HYPHA_CLUSTER", "shop", "HYPHA_PEERS", peers);
             List<String> command = List.of("node", "ls", "-o", "json");
-            try (Running list = program.run(variables, "dev.hypha.cli.Main", command)) {
+            try (ChildJvm list = program.run(variables, "dev.hypha.cli.Main", command)) {
                 list.await("\"state\"");
             }
             String[] place = {"--peer", peers, "--cluster", "shop"};

@@ -9,7 +9,7 @@ import dev.hypha.Outcome;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.NodeChange;
 import dev.hypha.cluster.Operator;
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -29,9 +29,9 @@ class CordonedNodeTest {
     void aReleasedStateKeepsAwayFromACordonedNode(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
         Program today = Program.build("today", "then", ClassPath.all());
-        try (Running old = released.node(1);
-                Running fresh = today.nodeBeside(old, 1);
-                Running watching = released.run("shop.Chosen", List.of(old.endpoint(), "today-1"));
+        try (ChildJvm old = released.node(1);
+                ChildJvm fresh = today.nodeBeside(old, 1);
+                ChildJvm watching = released.run("shop.Chosen", List.of(old.endpoint(), "today-1"));
                 ClusterRuntime client = ClusterRuntime.builder()
                         .cluster("shop")
                         .client()

@@ -1,16 +1,16 @@
 package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +33,8 @@ class JobHandoverTest {
     @ParameterizedTest
     @MethodSource("states")
     void aRunningJobOutlivesTheNodesOfEitherState(ReleasedState state) throws Exception {
-        Program released = Program.build("released", "then", state.classPath());
-        Program today = Program.build("today", "then", ClassPath.all());
+        Program released = Program.withSlowPageRank("released", state.classPath());
+        Program today = Program.withSlowPageRank("today", ClassPath.all());
         StringBuilder edges = new StringBuilder();
         for (int i = 1; i < VERTICES; i++) {
             edges.append(i)
@@ -61,34 +61,31 @@ class JobHandoverTest {
         Path job = Files.writeString(folder.resolve(name + ".yaml"), """
                 name: %1$s
                 source: {type: edges, path: %2$s/edges.txt}
-                algorithm: {name: pagerank, iterations: 10000}
+                algorithm: {name: slow-pagerank, iterations: 500, while: %2$s/slow}
                 sink: {type: files, path: %2$s/%1$s}
                 execution: {workers: 2}
-                checkpoint: {every: 100, store: file, path: %2$s/checkpoints-%1$s}
+                checkpoint: {every: 20, store: file, path: %2$s/checkpoints-%1$s}
                 """.formatted(name, folder));
+        Path slow = Files.createFile(folder.resolve("slow"));
         CommandLine commands = Commands.of(getClass().getClassLoader());
-        try (Running one = leaving.node(1);
-                Running two = staying.nodeBeside(one, 1)) {
+        try (ChildJvm one = leaving.node(1);
+                ChildJvm two = staying.nodeBeside(one, 1)) {
             String[] place = {"--peer", two.endpoint(), "--cluster", "shop"};
             until(commands, place, leaving.name() + "-1", "node", "ls");
             Commands.run(commands, place, "job", "submit", "--detach", job.toString());
             until(commands, place, "checkpoint of superstep", "job", "status", name);
-            one.terminate();
-            String ended = until(commands, place, "state      done", "job", "status", name);
-            assertTrue(ended.contains("recover"), () -> "it ended before the node left: " + ended);
+            one.terminateAndWait();
+            String status = until(commands, place, "state ", "job", "status", name);
+            assertFalse(status.contains("state      done"), () -> "it ended before the node left: " + status);
+            Files.delete(slow);
+            until(commands, place, "state      done", "job", "status", name);
         }
         return read(folder.resolve(name));
     }
 
     /// Runs a command again until it prints a text.
     private static String until(CommandLine commands, String[] place, String text, String... words) {
-        while (true) {
-            String said = Commands.run(commands, place, words);
-            if (said.contains(text)) {
-                return said;
-            }
-            LockSupport.parkNanos(20_000_000);
-        }
+        return Await.value(() -> Commands.run(commands, place, words), said -> said.contains(text));
     }
 
     private static Map<Long, Double> read(Path results) throws IOException {

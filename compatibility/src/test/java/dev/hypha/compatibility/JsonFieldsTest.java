@@ -3,7 +3,7 @@ package dev.hypha.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -41,8 +41,8 @@ class JsonFieldsTest {
     void everyFieldIsThere(ReleasedState state) throws Exception {
         Program program = Program.build("today", "now", ClassPath.all());
         try (URLClassLoader loader = state.loader();
-                Running node = program.node(1);
-                Running _ = program.client("walk", node.endpoint(), folder.toString())) {
+                ChildJvm node = program.node(1);
+                ChildJvm _ = program.client("walk", node.endpoint(), folder.toString())) {
             Program.awaitFile(folder.resolve("half-way"));
             CommandLine then = Commands.of(loader);
             CommandLine now = Commands.of(getClass().getClassLoader());
@@ -79,7 +79,7 @@ class JsonFieldsTest {
             Path signs = Files.createDirectory(folder.resolve("signs"));
             String cancelled = ReleasedState.within(
                     loader, () -> Commands.run(then, place, words(List.of("task", "cancel", task))));
-            try (Running _ = program.client("walk", node.endpoint(), signs.toString())) {
+            try (ChildJvm _ = program.client("walk", node.endpoint(), signs.toString())) {
                 Program.awaitFile(signs.resolve("half-way"));
                 String other = walking(Commands.run(now, place, "task", "ls", "-o", "json"), task);
                 compare(
@@ -120,8 +120,8 @@ class JsonFieldsTest {
         Path configuration = Files.writeString(
                 folder.resolve("node.yaml"),
                 "node: worker-1\ncluster: shop\nlisten: tcp://127.0.0.1:0\nlog.format: json\n");
-        try (Running node = program.run("dev.hypha.cli.Main", List.of("node", "--config", configuration.toString()));
-                Running _ = program.run("shop.Logging", List.of(node.endpoint(), "the tea is late"))) {
+        try (ChildJvm node = program.run("dev.hypha.cli.Main", List.of("node", "--config", configuration.toString()));
+                ChildJvm _ = program.run("shop.Logging", List.of(node.endpoint(), "the tea is late"))) {
             return node.await("the tea is late");
         }
     }

@@ -8,9 +8,9 @@ import dev.hypha.TaskId;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
-import dev.hypha.compatibility.Program.Running;
 import dev.hypha.core.EndedQuery;
 import dev.hypha.security.Identity;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +46,11 @@ class MixedClusterTest {
     void nodesOfBothStatesCallEachOther(ReleasedState state) throws IOException {
         Program released = released(state);
         Program today = today("then");
-        try (Running first = released.node(1);
-                Running second = today.nodeBeside(first, 1);
-                Running third = released.nodeBeside(second, 2);
-                Running former = released.client("echo", second.endpoint(), "3");
-                Running current = today.client("echo", third.endpoint(), "3")) {
+        try (ChildJvm first = released.node(1);
+                ChildJvm second = today.nodeBeside(first, 1);
+                ChildJvm third = released.nodeBeside(second, 2);
+                ChildJvm former = released.client("echo", second.endpoint(), "3");
+                ChildJvm current = today.client("echo", third.endpoint(), "3")) {
             assertEquals("300 calls were right", former.await("calls were right"));
             assertEquals("300 calls were right", current.await("calls were right"));
         }
@@ -59,7 +59,7 @@ class MixedClusterTest {
     @ParameterizedTest
     @MethodSource("states")
     void theQuestionsOfAConsoleGetWhatEachStateKnows(ReleasedState state) throws Exception {
-        try (Running old = released(state).node(1);
+        try (ChildJvm old = released(state).node(1);
                 ClusterRuntime console = ClusterRuntime.builder()
                         .cluster("shop")
                         .client()
@@ -92,10 +92,10 @@ class MixedClusterTest {
     void nodesOfBothStatesReadBothVersionsOfARecord(ReleasedState state) throws IOException {
         Program released = released(state);
         Program today = today("now");
-        try (Running first = released.node(1);
-                Running second = today.nodeBeside(first, 1);
-                Running former = released.client("count", first.endpoint(), "2");
-                Running current = today.client("count", second.endpoint(), "2")) {
+        try (ChildJvm first = released.node(1);
+                ChildJvm second = today.nodeBeside(first, 1);
+                ChildJvm former = released.client("count", first.endpoint(), "2");
+                ChildJvm current = today.client("count", second.endpoint(), "2")) {
             assertEquals("40 calls were right", former.await("calls were right"));
             assertEquals("40 calls were right", current.await("calls were right"));
         }
@@ -114,12 +114,12 @@ class MixedClusterTest {
     /// Starts a task on a node, drains that node when the task is half done, and lets the task continue.
     private String walk(Program from, Program to, Program caller) throws Exception {
         Path signs = Files.createDirectories(folder.resolve("signs-" + from.name()));
-        try (Running leaving = from.node(1);
-                Running client = caller.client("walk", leaving.endpoint(), signs.toString())) {
+        try (ChildJvm leaving = from.node(1);
+                ChildJvm client = caller.client("walk", leaving.endpoint(), signs.toString())) {
             Program.awaitFile(signs.resolve("half-way"));
-            try (Running _ = to.nodeBeside(leaving, 1)) {
+            try (ChildJvm _ = to.nodeBeside(leaving, 1)) {
                 client.await("sees [");
-                leaving.terminate();
+                leaving.terminateAndWait();
                 Files.createFile(signs.resolve("go-on"));
                 return client.await("walked");
             }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -34,9 +34,9 @@ class NamedCallsTest {
     void aReleasedNodeRunsCallsWithNames(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
         Program today = Program.build("today", "now", ClassPath.all());
-        try (Running first = released.node(1);
-                Running _ = today.nodeBeside(first, 1);
-                Running client = today.run(
+        try (ChildJvm first = released.node(1);
+                ChildJvm _ = today.nodeBeside(first, 1);
+                ChildJvm client = today.run(
                         "shop.Named", List.of(first.endpoint(), folder.toString(), "released-1", "today-1"))) {
             Program.awaitFile(folder.resolve("half-way"));
             assertListed(state, first.endpoint(), client);
@@ -49,7 +49,7 @@ class NamedCallsTest {
     }
 
     /// Commands of both versions ask nodes of both versions.
-    private void assertListed(ReleasedState state, String endpoint, Running client) throws Exception {
+    private void assertListed(ReleasedState state, String endpoint, ChildJvm client) throws Exception {
         String[] place = {"--peer", endpoint, "--cluster", "shop"};
         String[] list = {"task", "ls", "--function", "Orders.walk", "-o", "json"};
         CommandLine now = Commands.of(getClass().getClassLoader());

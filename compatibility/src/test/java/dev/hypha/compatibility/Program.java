@@ -1,10 +1,11 @@
 package dev.hypha.compatibility;
 
+import dev.hypha.graph.AlgorithmProvider;
 import dev.hypha.stream.spi.StreamExtension;
-import dev.hypha.testkit.internal.SharedClasses;
-import java.io.BufferedReader;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -30,19 +29,28 @@ record Program(String name, List<Path> classPath) {
     /// Compiles the sources of one version of the program, `then` or `now`, and the sources that both
     /// versions share.
     static Program build(String name, String version, List<Path> hypha) throws IOException {
-        return of(name, List.of("both", version), hypha);
+        return of(name, List.of(SOURCES.resolve("both"), SOURCES.resolve(version)), hypha);
     }
 
     /// Compiles the program that has the stream of [Visits].
     static Program withStream(String name, List<Path> hypha) throws IOException {
-        Program program = of(name, List.of("stream"), hypha);
-        Path services = Files.createDirectories(program.classPath.getFirst().resolve("META-INF/services"));
-        Files.writeString(services.resolve(StreamExtension.class.getName()), "shop.ShopStreams\n");
-        return program;
+        return of(name, List.of(SOURCES.resolve("stream")), hypha).providing(StreamExtension.class, "shop.ShopStreams");
     }
 
-    /// Compiles some folders of `src/test/programs`, unless an earlier test has done that.
-    private static synchronized Program of(String name, List<String> folders, List<Path> hypha) throws IOException {
+    /// Compiles the algorithm `slow-pagerank` of the graph library's tests.
+    static Program withSlowPageRank(String name, List<Path> hypha) throws IOException {
+        return of(name, List.of(Path.of("../libraries/graph/src/test/java/dev/hypha/graph/SlowPageRank.java")), hypha)
+                .providing(AlgorithmProvider.class, "dev.hypha.graph.SlowPageRank");
+    }
+
+    private Program providing(Class<?> service, String provider) throws IOException {
+        Path services = Files.createDirectories(classPath.getFirst().resolve("META-INF/services"));
+        Files.writeString(services.resolve(service.getName()), provider + "\n");
+        return this;
+    }
+
+    /// Compiles some files or folders, unless an earlier test has done that.
+    private static synchronized Program of(String name, List<Path> folders, List<Path> hypha) throws IOException {
         List<Object> key = List.of(folders, hypha);
         if (!COMPILED.containsKey(key)) {
             COMPILED.put(key, compile(folders, hypha));
@@ -50,13 +58,13 @@ record Program(String name, List<Path> classPath) {
         return new Program(name, List.of(COMPILED.get(key))).on(hypha);
     }
 
-    private static Path compile(List<String> folders, List<Path> hypha) throws IOException {
+    private static Path compile(List<Path> folders, List<Path> hypha) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "program");
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             List<Path> sources = new ArrayList<>();
-            for (String each : folders) {
-                try (Stream<Path> found = Files.walk(SOURCES.resolve(each))) {
+            for (Path each : folders) {
+                try (Stream<Path> found = Files.walk(each)) {
                     found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
                 }
             }
@@ -79,19 +87,19 @@ record Program(String name, List<Path> classPath) {
     }
 
     /// Starts a node, and waits until it listens.
-    Running node(int number, String... more) throws IOException {
+    ChildJvm node(int number, String... more) throws IOException {
         List<String> arguments = new ArrayList<>(
                 List.of("--name", name + "-" + number, "--cluster", "shop", "--listen", "tcp://127.0.0.1:0"));
         arguments.addAll(List.of(more));
-        Running node = run("dev.hypha.cluster.NodeMain", arguments);
+        ChildJvm node = run("dev.hypha.cluster.NodeMain", arguments);
         node.await("listens at");
         return node;
     }
 
     /// Starts a node that joins the cluster of another node, and waits until they know each other. A client that
     /// connects to one of them after that knows both.
-    Running nodeBeside(Running other, int number) throws IOException {
-        Running node = node(number, "--peer", other.endpoint());
+    ChildJvm nodeBeside(ChildJvm other, int number) throws IOException {
+        ChildJvm node = node(number, "--peer", other.endpoint());
         other.await(name + "-" + number + " has joined", "sees " + name + "-" + number + " come"); // released nodes
         node.await(" has joined", " come");
         return node;
@@ -99,104 +107,24 @@ record Program(String name, List<Path> classPath) {
 
     /// Waits for a file that a program creates as a signal.
     static void awaitFile(Path sign) {
-        while (!Files.exists(sign)) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new AssertionError("there is no " + sign + " in time");
-            }
-            LockSupport.parkNanos(5_000_000);
-        }
+        Await.until(sign.toString(), () -> Files.exists(sign));
     }
 
     /// Starts a client.
-    Running client(String... arguments) throws IOException {
+    ChildJvm client(String... arguments) throws IOException {
         return run("shop.Main", List.of(arguments));
     }
 
     /// Starts any class with a `main` method.
-    Running run(String main, List<String> arguments) throws IOException {
+    ChildJvm run(String main, List<String> arguments) throws IOException {
         return run(Map.of(), main, arguments);
     }
 
     /// Starts any class with a `main` method, with additional environment variables.
-    Running run(Map<String, String> variables, String main, List<String> arguments) throws IOException {
-        List<String> command = SharedClasses.java(classPath);
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                main));
-        command.addAll(arguments);
-        ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
-        process.environment().putAll(variables);
-        return new Running(process.start());
-    }
-
-    /// A process and its output.
-    static final class Running implements AutoCloseable {
-        private final Process process;
-        private final List<String> lines = new CopyOnWriteArrayList<>();
-        private final Thread reader;
-
-        private Running(Process process) {
-            this.process = process;
-            this.reader = Thread.ofVirtual().start(this::read);
-        }
-
-        private void read() {
-            try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-                out.lines().forEach(lines::add);
-            } catch (IOException | UncheckedIOException e) {
-                lines.add("(cannot be read any more: " + e.getMessage() + ")");
-            }
-        }
-
-        /// Waits for a line that contains one of some texts.
-        String await(String... texts) {
-            while (true) {
-                boolean over = !reader.isAlive();
-                for (String line : lines) {
-                    if (Stream.of(texts).anyMatch(line::contains)) {
-                        return line;
-                    }
-                }
-                boolean tooLate = Thread.currentThread().isInterrupted();
-                if (over || tooLate) {
-                    throw new AssertionError((tooLate ? "did not say '" : "ended without saying '")
-                            + String.join("' or '", texts)
-                            + "' in time:\n" + output());
-                }
-                LockSupport.parkNanos(5_000_000);
-            }
-        }
-
-        /// Fails with the output of the process if it has ended.
-        void assertRuns() {
-            if (!process.isAlive()) {
-                throw new AssertionError("has ended:\n" + output());
-            }
-        }
-
-        String output() {
-            return String.join("\n", lines);
-        }
-
-        /// Where a node listens, from its message, in which JSON escapes slashes.
-        String endpoint() {
-            return await("listens at")
-                    .replaceFirst(".*listens at (\\S+).*", "$1")
-                    .replace("\\/", "/");
-        }
-
-        /// Sends SIGTERM, which lets a node drain.
-        void terminate() throws InterruptedException {
-            process.destroy();
-            process.waitFor();
-        }
-
-        @Override
-        public void close() {
-            process.destroyForcibly().onExit().join();
-        }
+    ChildJvm run(Map<String, String> variables, String main, List<String> arguments) throws IOException {
+        return JvmCommand.of(main, arguments)
+                .classPath(classPath)
+                .variables(variables)
+                .start();
     }
 }

@@ -2,7 +2,7 @@ package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +28,10 @@ class ReleasedProgramTest {
     void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws IOException {
         Program program = Program.build("program", "then", state.classPath()).on(ClassPath.all());
         Files.createFile(folder.resolve("go-on"));
-        try (Running first = program.node(1);
-                Running second = program.nodeBeside(first, 2);
-                Running echo = program.client("echo", first.endpoint(), "2");
-                Running walk = program.client("walk", second.endpoint(), folder.toString())) {
+        try (ChildJvm first = program.node(1);
+                ChildJvm second = program.nodeBeside(first, 2);
+                ChildJvm echo = program.client("echo", first.endpoint(), "2");
+                ChildJvm walk = program.client("walk", second.endpoint(), folder.toString())) {
             assertEquals("160 calls were right", echo.await("calls were right"));
             walk.await("sum=5050, next=101]");
         }

@@ -3,7 +3,7 @@ package dev.hypha.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -22,10 +22,10 @@ class RetriesTest {
     void releasedNodesAreRetriedByWhatTheyTell(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
         Program today = Program.build("today", "now", ClassPath.all());
-        try (Running first = released.node(1);
-                Running second = today.nodeBeside(first, 1);
-                Running current = today.run("shop.Retrying", List.of(second.endpoint()));
-                Running former = released.run("shop.Failing", List.of(first.endpoint(), "today-1"))) {
+        try (ChildJvm first = released.node(1);
+                ChildJvm second = today.nodeBeside(first, 1);
+                ChildJvm current = today.run("shop.Retrying", List.of(second.endpoint()));
+                ChildJvm former = released.run("shop.Failing", List.of(first.endpoint(), "today-1"))) {
             String tries = state.isFirst() ? "3 times" : "once";
             assertEquals(
                     "released-1: class once, superclass " + tries + ", given up " + tries,

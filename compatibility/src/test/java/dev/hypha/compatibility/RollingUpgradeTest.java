@@ -2,7 +2,7 @@ package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hypha.compatibility.Program.Running;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,20 +31,20 @@ class RollingUpgradeTest {
     void noCallIsLostOrWrongWhileNodesAreReplaced(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
         Program today = Program.build("today", "then", ClassPath.all());
-        Deque<Running> nodes = new ArrayDeque<>();
+        Deque<ChildJvm> nodes = new ArrayDeque<>();
         try {
             nodes.add(released.node(1));
             for (int i = 2; i <= NODES; i++) {
                 nodes.add(released.node(i, "--peer", nodes.getLast().endpoint()));
             }
-            try (Running former = released.client("load", nodes.getLast().endpoint(), folder.toString());
-                    Running current = today.client("load", nodes.getLast().endpoint(), folder.toString())) {
+            try (ChildJvm former = released.client("load", nodes.getLast().endpoint(), folder.toString());
+                    ChildJvm current = today.client("load", nodes.getLast().endpoint(), folder.toString())) {
                 former.await("under load");
                 current.await("under load");
                 for (int i = 1; i <= NODES; i++) {
                     nodes.add(today.node(i, "--peer", nodes.getLast().endpoint()));
                     nodes.getLast().await("released-" + i + " has joined");
-                    nodes.removeFirst().terminate();
+                    nodes.removeFirst().terminateAndWait();
                 }
                 Files.createFile(folder.resolve("stop"));
                 former.await("calls were right");
@@ -52,7 +52,7 @@ class RollingUpgradeTest {
             }
             assertEquals(NODES, nodes.size());
         } finally {
-            nodes.forEach(Running::close);
+            nodes.forEach(ChildJvm::close);
         }
     }
 }

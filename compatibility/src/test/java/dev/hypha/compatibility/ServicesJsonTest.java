@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hypha.cluster.ClusterRuntime;
-import dev.hypha.compatibility.Program.Running;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.rollout.Plan;
 import dev.hypha.rollout.Rollout;
@@ -16,6 +15,7 @@ import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamSpec;
 import dev.hypha.stream.SubmittedStream;
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ class ServicesJsonTest {
     @TempDir
     private static Path folder;
 
-    private static Running node;
+    private static ChildJvm node;
     private static ClusterRuntime client;
     private static String plan;
 
@@ -128,7 +128,7 @@ class ServicesJsonTest {
 
     @AfterAll
     static void stop() {
-        try (Running _ = node;
+        try (ChildJvm _ = node;
                 ClusterRuntime _ = client) {
             // closes those that were started
         }

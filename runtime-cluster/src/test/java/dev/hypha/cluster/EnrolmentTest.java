@@ -16,6 +16,7 @@ import dev.hypha.security.authority.CertificateSpec;
 import dev.hypha.security.authority.JoinDesk;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemFiles;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -88,9 +89,11 @@ class EnrolmentTest {
         Path worker = configuration("worker", "  join: {token-file: " + secret + "}\n  renew: true\n");
         Path client = Files.writeString(
                 folder.resolve("web.yaml"), "client: true\nsecurity: {directory: " + folder.resolve("web") + "}\n");
-        try (ChildNode node = ChildNode.start("--config", worker.toString())) {
+        try (ChildJvm node = ChildNode.start("--config", worker.toString())) {
             // only the certificate names the cluster
-            assertTrue(node.readyLine().startsWith("node worker of cluster shop listens at "), node.readyLine());
+            assertTrue(
+                    node.await("listens at").startsWith("node worker of cluster shop listens at "),
+                    node.await("listens at"));
             BigInteger first = authority.issued().getFirst().serial();
             try (ClusterRuntime web = ClusterRuntime.builder()
                     .config(ClusterConfig.load(
@@ -114,8 +117,8 @@ class EnrolmentTest {
             }
         }
         Files.delete(secret);
-        try (ChildNode again = ChildNode.start("--config", worker.toString())) { // no token needed now
-            assertTrue(again.readyLine().startsWith("node worker of cluster shop "), again.readyLine());
+        try (ChildJvm again = ChildNode.start("--config", worker.toString())) { // no token needed now
+            assertTrue(again.await("listens at").startsWith("node worker of cluster shop "), again.await("listens at"));
         }
     }
 

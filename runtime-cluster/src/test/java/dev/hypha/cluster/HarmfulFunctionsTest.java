@@ -12,7 +12,8 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.testkit.Probe;
-import java.io.IOException;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -23,14 +24,11 @@ import org.junit.jupiter.api.Timeout;
 class HarmfulFunctionsTest {
     private static final Placement WORKER = Placement.onNode(new NodeId("worker"));
 
-    private static ProcessBuilder worker(String jvmOptions) throws IOException {
-        ProcessBuilder command = ChildNode.command(
-                System.getProperty("java.class.path"), "--name", "worker", "--listen", "tcp://127.0.0.1:0");
-        command.environment().put("JDK_JAVA_OPTIONS", "-XX:+UseSerialGC " + jvmOptions);
-        return command.redirectErrorStream(true);
+    private static JvmCommand worker() {
+        return JvmCommand.of(NodeMain.class, "--name", "worker", "--listen", "tcp://127.0.0.1:0");
     }
 
-    private static ClusterRuntime client(ChildNode worker) {
+    private static ClusterRuntime client(ChildJvm worker) {
         return ClusterRuntime.builder().client().peers(worker.endpoint()).start();
     }
 
@@ -44,7 +42,7 @@ class HarmfulFunctionsTest {
 
     @Test
     void aWorkerGoesOnAfterItsMemoryHasRunOut() throws Exception {
-        try (ChildNode worker = new ChildNode(worker("-Xmx48m").start());
+        try (ChildJvm worker = worker().options("-Xmx48m").start();
                 ClusterRuntime other = ClusterRuntime.builder()
                         .node("other")
                         .listen("tcp://127.0.0.1:0")
@@ -75,20 +73,19 @@ class HarmfulFunctionsTest {
 
     @Test
     void systemExitIsNamedAndNotRetried() throws Exception {
-        try (ChildNode worker = new ChildNode(worker("").start());
+        try (ChildJvm worker = worker().start();
                 ClusterRuntime client = client(worker)) {
 
             Failure failure = failure(client.spawn(HarmfulCalls.exit().retrying(RetryPolicy.upTo(3))));
             assertTrue(failure.message().contains("Harmful.exit has called System.exit at"), failure.message());
-            worker.awaitLine("HYP-CALL-017");
+            worker.await("HYP-CALL-017");
             assertEquals(3, worker.awaitExit());
         }
     }
 
     @Test
     void aWorkerAnswersWhileNobodyReadsItsLog() throws Exception {
-        try (ChildNode worker =
-                        new ChildNode(worker("").redirectErrorStream(false).start());
+        try (ChildJvm worker = ChildJvm.start(worker().builder());
                 ClusterRuntime client = client(worker)) {
             JoinHandle<Void> flooding = client.spawn(HarmfulCalls.flood());
             await(() -> flooding.progress().done() == 1);

@@ -11,16 +11,13 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
-import java.io.BufferedReader;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -34,16 +31,16 @@ class NodeMainTest {
     @TempDir
     private Path directory;
 
-    private static ChildNode worker(String name, String... more) throws IOException {
+    private static ChildJvm worker(String name, String... more) throws IOException {
         String[] flags = {"--name", name, "--cluster", "test", "--listen", "tcp://127.0.0.1:0"};
         String[] all = Arrays.copyOf(flags, flags.length + more.length);
         System.arraycopy(more, 0, all, flags.length, more.length);
         return ChildNode.start(all);
     }
 
-    private static ClusterRuntime client(ChildNode... workers) {
+    private static ClusterRuntime client(ChildJvm... workers) {
         ClusterRuntimeBuilder builder = ClusterRuntime.builder().cluster("test").client();
-        for (ChildNode each : workers) {
+        for (ChildJvm each : workers) {
             builder.peers(each.endpoint());
         }
         ClusterRuntime client = builder.start();
@@ -58,7 +55,7 @@ class NodeMainTest {
         Path config = Files.writeString(
                 directory.resolve("node.yaml"),
                 "cluster: test\nnode: from-file\nlisten: tcp://127.0.0.1:0\nlabels: {zone: eu-1, disk: hdd}\n");
-        try (ChildNode worker = ChildNode.start(
+        try (ChildJvm worker = ChildNode.start(
                         "--config",
                         config.toString(),
                         "--name",
@@ -69,7 +66,7 @@ class NodeMainTest {
                         "gpu=2");
                 ClusterRuntime client = client(worker)) {
             String ready = "node from-flag of cluster test listens at " + worker.endpoint() + " with ";
-            assertTrue(worker.readyLine().startsWith(ready), worker.readyLine());
+            assertTrue(worker.await("listens at").startsWith(ready), worker.await("listens at"));
             assertEquals(
                     "from-flag",
                     client.spawn(TasksCalls.where()
@@ -81,7 +78,7 @@ class NodeMainTest {
 
     @Test
     void killedWorkerIsLostToWhatMustNotRunTwice() throws IOException, InterruptedException {
-        try (ChildNode worker = worker("worker");
+        try (ChildJvm worker = worker("worker");
                 ClusterRuntime client = client(worker)) {
             JoinHandle<String> handle =
                     client.spawn(TasksCalls.holdAt(directory.toString()).retrying(RetryPolicy.upTo(3)));
@@ -94,8 +91,8 @@ class NodeMainTest {
 
     @Test
     void killedWorkersIdempotentCallRunsElsewhere() throws IOException, InterruptedException {
-        try (ChildNode one = worker("one");
-                ChildNode two = worker("two");
+        try (ChildJvm one = worker("one");
+                ChildJvm two = worker("two");
                 ClusterRuntime client = client(one, two)) {
             JoinHandle<String> handle =
                     client.spawn(TasksCalls.holdAtAgain(directory.toString()).retrying(RetryPolicy.upTo(3)));
@@ -108,7 +105,7 @@ class NodeMainTest {
 
     @Test
     void terminatedWorkerDrainsAndExitsWith0() throws IOException, InterruptedException {
-        try (ChildNode worker = worker("worker");
+        try (ChildJvm worker = worker("worker");
                 ClusterRuntime client = client(worker)) {
             JoinHandle<String> handle = client.spawn(TasksCalls.holdAt(directory.toString()));
             Tasks.awaitArrival(directory);
@@ -125,7 +122,7 @@ class NodeMainTest {
     @Test
     void terminatedWorkerThatMustCutOffExitsWith3() throws IOException, InterruptedException {
         Path config = Files.writeString(directory.resolve("node.properties"), "drain-timeout=50ms\n");
-        try (ChildNode worker = worker("worker", "--config", config.toString());
+        try (ChildJvm worker = worker("worker", "--config", config.toString());
                 ClusterRuntime client = client(worker)) {
             JoinHandle<String> handle = client.spawn(TasksCalls.holdAt(directory.toString()));
             Tasks.awaitArrival(directory);
@@ -140,8 +137,8 @@ class NodeMainTest {
         Path config = Files.writeString(
                 directory.resolve("node.yaml"),
                 "cluster: test\nnode: worker\nlisten: tcp://127.0.0.1:0\ndrain-timeout: 1m\n");
-        try (ChildNode worker =
-                        ChildNode.start(EmbeddedWorker.class, config.toString(), EmbeddedWorker.CLOSE_ON_SHUTDOWN);
+        try (ChildJvm worker = JvmCommand.of(EmbeddedWorker.class, config.toString(), EmbeddedWorker.CLOSE_ON_SHUTDOWN)
+                        .start();
                 ClusterRuntime client = client(worker)) {
             JoinHandle<String> handle = client.spawn(TasksCalls.holdAt(directory.toString()));
             Tasks.awaitArrival(directory);
@@ -159,25 +156,13 @@ class NodeMainTest {
     void aLocalRuntimeEndsItsCallsIfAskedTo() throws IOException, InterruptedException {
         Path config = Files.writeString(
                 directory.resolve("local.yaml"), "mode: local\nclose-on-shutdown: true\ndrain-timeout: 1m\n");
-        Process program = ChildNode.command(
-                        System.getProperty("java.class.path"),
-                        LocalProgram.class,
-                        config.toString(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader out = program.inputReader(StandardCharsets.UTF_8)) {
+        try (ChildJvm program = JvmCommand.of(LocalProgram.class, config.toString(), directory.toString())
+                .start()) {
             Tasks.awaitArrival(directory);
-            program.toHandle().destroy(); // the method of Process would close the streams
-            List<String> said = new ArrayList<>();
-            while (!said.contains("asked to end")) {
-                said.add(Objects.requireNonNull(out.readLine(), said::toString));
-            }
+            program.terminate();
+            program.await("asked to end");
             Tasks.open(directory);
-            String rest = out.readAllAsString();
-            assertTrue(rest.contains("the call ended at local"), rest);
-        } finally {
-            program.destroyForcibly().waitFor();
+            program.await("the call ended at local");
         }
     }
 
@@ -190,7 +175,7 @@ class NodeMainTest {
 
     @Test
     void workerThatComesBackIsUsedAgain() throws IOException, InterruptedException {
-        ChildNode first = worker("worker");
+        ChildJvm first = worker("worker");
         try (ClusterRuntime client = client(first)) {
             first.kill();
             while (stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE))) {
@@ -198,10 +183,10 @@ class NodeMainTest {
             }
             JoinHandle<String> waiting = client.spawn(
                     TasksCalls.where().on(Placement.selecting("generation = 2")).within(Duration.ofSeconds(60)));
-            try (ChildNode second = ChildNode.start(
+            try (ChildJvm second = ChildNode.start(
                     "--name", "worker", "--cluster", "test", "--listen", first.endpoint(), "--label", "generation=2")) {
                 assertEquals("worker", waiting.join());
-                assertTrue(second.readyLine().contains(first.endpoint()));
+                assertTrue(second.await("listens at").contains(first.endpoint()));
             }
         }
     }
@@ -247,26 +232,21 @@ class NodeMainTest {
         String without = Arrays.stream(System.getProperty("java.class.path").split(java.io.File.pathSeparator))
                 .filter(entry -> !entry.endsWith("test-classes") && !entry.contains("testkit"))
                 .collect(Collectors.joining(java.io.File.pathSeparator));
-        Process process = ChildNode.command(without, "--listen", "tcp://127.0.0.1:0")
-                .redirectErrorStream(true)
-                .start();
-        try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
-            String text =
-                    lines.lines().takeWhile(line -> !line.startsWith("node ")).collect(Collectors.joining("\n"));
+        try (ChildJvm node = ChildNode.ready(JvmCommand.of(NodeMain.class, "--listen", "tcp://127.0.0.1:0")
+                .classPath(without)
+                .start())) {
+            String text = node.output();
             assertTrue(
                     text.contains("WARNING: no distributed functions") && text.contains("annotation processor"), text);
-        } finally {
-            process.destroyForcibly();
         }
     }
 
     private record Ended(int code, String text) {}
 
     private static Ended run(String classPath, String... arguments) throws IOException, InterruptedException {
-        Process process = ChildNode.command(classPath, arguments)
-                .redirectErrorStream(true)
-                .start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Ended(process.waitFor(), text);
+        try (ChildJvm node =
+                JvmCommand.of(NodeMain.class, arguments).classPath(classPath).start()) {
+            return new Ended(node.awaitExit(), node.output());
+        }
     }
 }

@@ -13,12 +13,13 @@ import dev.hypha.Placement;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,23 +53,23 @@ class NodeSetupTest {
 
     @Test
     void aStockNodeKeepsItsObjectsUntilTheLastCallHasEnded() throws IOException, InterruptedException {
-        assertEquals(0, exitCodeOf(NodeMain.class, "", ChildNode::terminate));
+        assertEquals(0, exitCodeOf(NodeMain.class, "", ChildJvm::terminate));
     }
 
     @Test
     void soItDoesAfterCtrlC() throws IOException, InterruptedException {
-        assertEquals(0, exitCodeOf(NodeMain.class, "", ChildNode::interrupt));
+        assertEquals(0, exitCodeOf(NodeMain.class, "", node -> node.signal("INT")));
     }
 
     @Test
     void soDoesANodeWithinAProgram() throws IOException, InterruptedException {
         assertEquals(
                 143,
-                exitCodeOf(EmbeddedWorker.class, "node-setups: true\nclose-on-shutdown: true\n", ChildNode::terminate));
+                exitCodeOf(EmbeddedWorker.class, "node-setups: true\nclose-on-shutdown: true\n", ChildJvm::terminate));
     }
 
     private interface Signal {
-        void to(ChildNode node) throws IOException, InterruptedException;
+        void to(ChildJvm node) throws IOException, InterruptedException;
     }
 
     private int exitCodeOf(Class<?> program, String more, Signal signal) throws IOException, InterruptedException {
@@ -80,8 +81,10 @@ class NodeSetupTest {
                 settings: {till: coins}
                 labels: {zone: eu-1}
                 """ + more);
-        try (ChildNode worker = ChildNode.with(
-                        classPath, program, program == NodeMain.class ? "--config=" + config : config.toString());
+        try (ChildJvm worker = JvmCommand.of(
+                                program, program == NodeMain.class ? "--config=" + config : config.toString())
+                        .classPath(classPath)
+                        .start();
                 ClusterRuntime client = client(worker.endpoint())) {
             JoinHandle<String> counting =
                     client.spawn(TillCalls.countAt(directory.toString()).on(Placement.selecting("till, zone = eu-1")));
@@ -93,7 +96,7 @@ class NodeSetupTest {
             }
             Tasks.open(directory);
             assertEquals("coins at worker", counting.join());
-            worker.awaitLine("the till is closed");
+            worker.await("the till is closed");
             return worker.awaitExit();
         }
     }
@@ -102,11 +105,10 @@ class NodeSetupTest {
     void aStockNodeThatCannotBeSetUpSaysWhoseFaultItIs() throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("jar/META-INF/services/" + NodeSetup.class.getName()), "shop.Gone # was renamed\n");
-        Process process = ChildNode.command(classPath, "--listen", "tcp://127.0.0.1:0")
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(1, process.waitFor(), said);
+        String said = JvmCommand.of(NodeMain.class, "--listen", "tcp://127.0.0.1:0")
+                .classPath(classPath)
+                .start()
+                .endsWith(1);
         assertTrue(
                 said.contains("the node could not start: HYP-RUN-008 the node setup shop.Gone, which "
                         + directory.resolve("jar") + " lists"),

@@ -2,6 +2,8 @@ package dev.hypha.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.SourceFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,12 +28,13 @@ class OneLogTest {
     void whatTheTransportSaysIsInTheLogOfTheProgram() throws IOException, InterruptedException {
         Path config = Files.writeString(
                 directory.resolve("node.yaml"), "cluster: test\nnode: worker\nlisten: tcp://127.0.0.1:0\n");
-        try (ChildNode worker = ChildNode.start(EmbeddedWorker.class, config.toString());
+        try (ChildJvm worker =
+                        JvmCommand.of(EmbeddedWorker.class, config.toString()).start();
                 Socket browser = new Socket(
                         InetAddress.getLoopbackAddress(),
                         Integer.parseInt(worker.endpoint().replaceFirst(".*:", "")))) {
             browser.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            worker.awaitLine("WARN dev.hypha.transport.internal.Doorkeeper - refused a connection from 127.0.0.1");
+            worker.await("WARN dev.hypha.transport.internal.Doorkeeper - refused a connection from 127.0.0.1");
         }
     }
 

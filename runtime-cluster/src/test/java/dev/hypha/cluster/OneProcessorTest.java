@@ -3,6 +3,8 @@ package dev.hypha.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,8 +28,10 @@ class OneProcessorTest {
 
     @Test
     void smallCallsAreAnsweredWhileAFunctionComputesAndAfterItsCancellation() throws IOException, InterruptedException {
-        try (ChildNode worker = ChildNode.withOneProcessor(
-                        "--name", "one", "--cluster", "test", "--listen", "tcp://127.0.0.1:0");
+        try (ChildJvm worker = JvmCommand.of(
+                                NodeMain.class, "--name", "one", "--cluster", "test", "--listen", "tcp://127.0.0.1:0")
+                        .options("-XX:ActiveProcessorCount=1")
+                        .start();
                 ClusterRuntime client = ClusterRuntime.builder()
                         .cluster("test")
                         .client()

@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +97,8 @@ class UnknownVariablesTest {
     @Test
     void aNodeWarnsOnceAndStarts() throws IOException, InterruptedException {
         warnsOnceBefore(
-                "node ", ChildNode.command(System.getProperty("java.class.path"), "--listen", "tcp://127.0.0.1:0"));
+                "node ",
+                JvmCommand.of(NodeMain.class, "--listen", "tcp://127.0.0.1:0").builder());
     }
 
     @Test
@@ -105,11 +107,8 @@ class UnknownVariablesTest {
         Tasks.open(directory);
         warnsOnceBefore(
                 "the call ended",
-                ChildNode.command(
-                        System.getProperty("java.class.path"),
-                        LocalProgram.class,
-                        config.toString(),
-                        directory.toString()));
+                JvmCommand.of(LocalProgram.class, config.toString(), directory.toString())
+                        .builder());
     }
 
     private static void warnsOnceBefore(String ready, ProcessBuilder command) throws IOException, InterruptedException {

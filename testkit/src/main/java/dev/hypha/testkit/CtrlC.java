@@ -2,17 +2,12 @@ package dev.hypha.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.testkit.internal.Interruptible;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Interrupts processes as Ctrl-C does.
 public final class CtrlC {
-    private static final Path STATUS = Path.of("/proc/self/status");
-    private static final String IGNORED = "SigIgn:";
-    private static final long SIGINT = 1L << 1;
 
     private CtrlC() {}
 
@@ -23,20 +18,7 @@ public final class CtrlC {
     /// @return the command to start
     /// @throws IOException if the settings of this process cannot be read
     public static List<String> enabledFor(List<String> command) throws IOException {
-        List<String> enabled = new ArrayList<>(isIgnored() ? List.of("env", "--default-signal=INT") : List.of());
-        enabled.addAll(command);
-        return enabled;
-    }
-
-    private static boolean isIgnored() throws IOException {
-        if (!Files.exists(STATUS)) {
-            return false;
-        }
-        return Files.readAllLines(STATUS).stream()
-                .filter(line -> line.startsWith(IGNORED))
-                .mapToLong(line ->
-                        Long.parseUnsignedLong(line.substring(IGNORED.length()).strip(), 16))
-                .anyMatch(signals -> (signals & SIGINT) != 0);
+        return Interruptible.command(command);
     }
 
     /// Sends SIGINT.

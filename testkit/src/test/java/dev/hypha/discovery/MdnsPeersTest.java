@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.NodeId;
 import dev.hypha.discovery.Discovery.Self;
 import dev.hypha.testkit.RecordingListener;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,13 +71,8 @@ class MdnsPeersTest {
 
     @Test
     void twoProcessesFindEachOther() throws Exception {
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Child.class.getName(),
-                        cluster)
+        Process child = JvmCommand.of(Child.class, cluster)
+                .builder()
                 .redirectErrorStream(true)
                 .start();
         try (Discovery discovery = MdnsDiscovery.on(LOOPBACK);

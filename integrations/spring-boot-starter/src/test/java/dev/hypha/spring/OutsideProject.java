@@ -2,6 +2,8 @@ package dev.hypha.spring;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,18 +54,22 @@ record OutsideProject(Path folder, Path repository) {
                 "-Dmaven.repo.local=" + repository,
                 "-Dmaven.repo.local.tail=" + System.getProperty("starter.repository")));
         command.addAll(List.of(arguments));
-        try (Program maven = Program.start(folder, command)) {
+        try (ChildJvm maven = start(command)) {
             return maven.endsWith(0);
         }
     }
 
-    Program run(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-jar",
-                "target/shop.jar",
-                "--server.port=0"));
+    ChildJvm run(String... arguments) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of(JvmCommand.java(), "-jar", "target/shop.jar", "--server.port=0"));
         command.addAll(List.of(arguments));
-        return Program.start(folder, command);
+        return start(command);
+    }
+
+    private ChildJvm start(List<String> command) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return ChildJvm.start(builder);
     }
 }

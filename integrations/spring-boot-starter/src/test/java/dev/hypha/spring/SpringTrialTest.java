@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,8 @@ class SpringTrialTest {
         return OutsideProject.copyOf(Path.of("src/shop"), scratch);
     }
 
-    private static String ready(Program application) throws Exception {
-        String base = "http://127.0.0.1:" + application.await("Tomcat started on port (\\d+) ");
+    private static String ready(ChildJvm application) throws Exception {
+        String base = "http://127.0.0.1:" + application.awaitGroup("Tomcat started on port (\\d+) ");
         Eventually.await(
                 () -> Apps.get(base + "/actuator/health/readiness").join().statusCode() == 200);
         return base;
@@ -56,26 +57,26 @@ class SpringTrialTest {
                 element("dependency", "dev.hypha:observability-prometheus")
                         + element("dependency", "io.micrometer:micrometer-registry-prometheus") + "$0");
         shop.maven("package", "-DskipTests");
-        try (Program worker = shop.run(
+        try (ChildJvm worker = shop.run(
                         LISTEN,
                         "--hypha.node=worker",
                         "--hypha.metrics.listen=127.0.0.1:0",
                         "--management.endpoints.web.exposure.include=health,prometheus");
-                Program web = shop.run(
-                        "--hypha.client=true", "--hypha.peers=" + worker.await("in cluster shop at (\\S+)\\R"))) {
+                ChildJvm web = shop.run(
+                        "--hypha.client=true", "--hypha.peers=" + worker.awaitGroup("in cluster shop at (\\S+)$"))) {
             String base = ready(web);
             Apps.assertHas(Apps.get(base + "/price/book").join().body(), "\"cents\":42", "\"node\":\"worker\"");
             String actuator = ready(worker) + "/actuator/prometheus";
-            String own = worker.await("(http://127.0.0.1:\\d+)\\D") + "/metrics";
+            String own = worker.awaitGroup("(http://127.0.0.1:\\d+)") + "/metrics";
             Eventually.await(
                     () -> List.of(Scrape.of(own), Scrape.of(actuator)),
                     both -> both.getFirst().equals(both.getLast())
                             && both.getLast().sum("hypha_task_ended_total") == 1);
 
             var response = Apps.get(base + "/inventory");
-            worker.await("(counting the stock)");
-            web.process().destroy();
-            worker.process().destroy();
+            worker.await("counting the stock");
+            web.terminate();
+            worker.terminate();
             assertFalse(response.isDone());
             assertEquals(200, response.join().statusCode());
             assertEquals("17", response.join().body());
@@ -89,10 +90,10 @@ class SpringTrialTest {
         OutsideProject shop = shop();
         shop.editPom("(starter-parent</artifactId>\\s*<version>)[^<]+", "$14.0.5");
         Apps.assertHas(shop.maven("package"), "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-        try (Program worker = shop.run(LISTEN, "--hypha.node=worker");
-                Program web = shop.run(
-                        "--hypha.client=true", "--hypha.peers=" + worker.await("in cluster shop at (\\S+)\\R"))) {
-            web.await("(v4\\.0\\.5)");
+        try (ChildJvm worker = shop.run(LISTEN, "--hypha.node=worker");
+                ChildJvm web = shop.run(
+                        "--hypha.client=true", "--hypha.peers=" + worker.awaitGroup("in cluster shop at (\\S+)$"))) {
+            web.await("v4.0.5");
             Apps.assertHas(Apps.get(ready(web) + "/price/book").join().body(), "\"node\":\"worker\"");
         }
     }
@@ -115,15 +116,15 @@ class SpringTrialTest {
         shop.editPom("spring-boot-starter-webmvc", "spring-boot-starter");
         shop.editPom("spring-boot-starter-actuator", "spring-boot-starter-logging");
         shop.maven("package", "-Dmaven.test.skip");
-        try (Program worker = shop.run(LISTEN)) {
-            worker.await("(Started Shop)");
+        try (ChildJvm worker = shop.run(LISTEN)) {
+            worker.await("Started Shop");
             assertFalse(worker.process().waitFor(3, TimeUnit.SECONDS), "a worker without a web server has ended");
-            worker.process().destroy();
+            worker.terminate();
             worker.endsWith(143);
         }
         shop.editPom(PROCESSORS, "");
         shop.maven("clean", "package", "-Dmaven.test.skip");
-        try (Program worker = shop.run(LISTEN)) {
+        try (ChildJvm worker = shop.run(LISTEN)) {
             Apps.assertHas(
                     worker.endsWith(1), "APPLICATION FAILED TO START", "HYP-BOOT-001", "com.example.shop.Prices");
         }
@@ -157,7 +158,7 @@ class SpringTrialTest {
                     "shop.discount");
             generated.add(Files.readString(
                     target.resolve("generated-sources/annotations/com/example/shop/OffersCalls.java")));
-            try (Program program = shop.run("--spring.main.web-application-type=none", "--shop.discount=2")) {
+            try (ChildJvm program = shop.run("--spring.main.web-application-type=none", "--shop.discount=2")) {
                 Apps.assertHas(program.endsWith(0), "Offer[name=book, cents=40]");
             }
         }

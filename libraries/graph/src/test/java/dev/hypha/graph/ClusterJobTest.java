@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Jobs whose workers are on the nodes of a cluster.
 @Timeout(120)
 class ClusterJobTest {
-    /// So many supersteps that a job does not end before somebody has done something to it.
-    private static final int LONG = 8000;
+    private static final int SUPERSTEPS = 200;
 
     private static final RmatSource GRAPH = new RmatSource(9, 8, 3);
 
@@ -117,14 +116,19 @@ class ClusterJobTest {
         return status.news().progress().phase() == JobProgress.Phase.PAUSED;
     }
 
-    private JobSpec paused(DistributedRuntime client, String name) throws InterruptedException {
-        JobSpec spec = job(name, "pagerank", Map.of("iterations", Integer.toString(LONG)))
+    private JobSpec paused(DistributedRuntime client, String name) throws InterruptedException, IOException {
+        Path slow = Files.createFile(folder.resolve("slow"));
+        JobSpec spec = job(
+                        name,
+                        "slow-pagerank",
+                        Map.of("iterations", Integer.toString(SUPERSTEPS), "while", slow.toString()))
                 .checkpoint(every(4))
                 .build();
         running = GraphCluster.submit(client, spec);
         await(running, status -> status.news().progress().superstep() > 3);
         running.pause();
         await(running, ClusterJobTest::isHalted);
+        Files.delete(slow);
         return spec;
     }
 
@@ -163,7 +167,7 @@ class ClusterJobTest {
             GraphException cancelled = assertThrows(GraphException.class, running::join);
             assertEquals(GraphException.Kind.CANCELLED, cancelled.kind(), cancelled::getMessage);
             running.resume();
-            assertEquals(LONG, running.join().supersteps());
+            assertEquals(SUPERSTEPS, running.join().supersteps());
             assertEquals(expected(spec), results("ranks"));
             List<String> log = running.log(0).lines();
             assertTrue(
@@ -235,7 +239,7 @@ class ClusterJobTest {
                         JobSpec.named("x").source("rmat", Map.of()).algorithm("bfs", Map.of()),
                 "algorithm.depth is unknown",
                         JobSpec.named("x").source("rmat", Map.of()).algorithm("wcc", Map.of("depth", "3")),
-                "algorithm.name is one of [bfs, cdlp, flooding, held, lcc, pagerank, sssp, triangles, wcc], was 'magic'",
+                "algorithm.name is one of [bfs, cdlp, flooding, held, lcc, pagerank, slow-pagerank, sssp, triangles, wcc], was 'magic'",
                         JobSpec.named("x").source("rmat", Map.of()).algorithm("magic", Map.of()),
                 "algorithm.name is missing", JobSpec.named("x").source("rmat", Map.of()),
                 "name is 1 to 64", JobSpec.named("a b").source("rmat", Map.of()).algorithm("wcc", Map.of()));

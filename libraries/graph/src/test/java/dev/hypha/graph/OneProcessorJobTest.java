@@ -6,9 +6,9 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.NodeMain;
 import dev.hypha.graph.TestPrograms.Held;
-import java.io.BufferedReader;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,40 +43,21 @@ class OneProcessorJobTest {
         released = true;
     }
 
-    private static Process node() throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:ActiveProcessorCount=1",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NodeMain.class.getName(),
-                        "--cluster=test",
-                        "--name=one",
-                        "--listen=tcp://127.0.0.1:0")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+    private static ChildJvm node() throws IOException {
+        return JvmCommand.of(NodeMain.class, "--cluster=test", "--name=one", "--listen=tcp://127.0.0.1:0")
+                .options("-XX:ActiveProcessorCount=1")
+                .optimized()
                 .start();
-    }
-
-    private static String endpoint(Process node) throws IOException {
-        BufferedReader output = node.inputReader();
-        for (String line = output.readLine(); line != null; line = output.readLine()) {
-            if (line.contains("listens at")) {
-                return line.replaceFirst(".*listens at (\\S+).*", "$1");
-            }
-        }
-        throw new AssertionError("the node ended before it was ready");
     }
 
     @Test
     void smallCallsAreAnsweredWhileASuperstepComputes() throws IOException, InterruptedException {
-        Process node = node();
-        try (ClusterRuntime client = ClusterRuntime.builder()
-                .cluster("test")
-                .client()
-                .peers(endpoint(node))
-                .start()) {
+        try (ChildJvm node = node();
+                ClusterRuntime client = ClusterRuntime.builder()
+                        .cluster("test")
+                        .client()
+                        .peers(node.endpoint())
+                        .start()) {
             client.spawn(OneProcessorJobTestCalls.hold()).join();
             SubmittedJob job = GraphCluster.submit(
                     client,
@@ -92,8 +73,6 @@ class OneProcessorJobTest {
             }
             client.spawn(OneProcessorJobTestCalls.release()).join();
             assertTrue(job.join().vertices() > 0);
-        } finally {
-            node.destroyForcibly().onExit().join();
         }
     }
 }

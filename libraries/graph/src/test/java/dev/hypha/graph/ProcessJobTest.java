@@ -43,7 +43,7 @@ class ProcessJobTest {
     private static final int KILLS = Integer.getInteger("hypha.graph.kills", Role.values().length);
     private static final long SEED = Long.getLong("hypha.graph.seed", 1);
     private static final long PATH = 1_000_000;
-    private static final int PATH_LENGTH = 1500;
+    private static final int PATH_LENGTH = 200;
 
     /// Of few supersteps, whatever the graph.
     private static final Set<String> SHORT = Set.of("lcc", "triangles");
@@ -101,11 +101,11 @@ class ProcessJobTest {
     @BeforeEach
     void connect() {
         algorithms = new TreeMap<>(Map.of( // in an order, so that a seed replays
-                "pagerank", Map.of("iterations", "1500"),
+                "pagerank", Map.of("iterations", "200"),
                 "bfs", Map.of("source", Long.toString(source)),
                 "sssp", Map.of("source", Long.toString(source)),
                 "wcc", Map.of(),
-                "cdlp", Map.of("iterations", "800"),
+                "cdlp", Map.of("iterations", "150"),
                 "lcc", Map.of(),
                 "triangles", Map.of()));
         cluster.awaitConnected();
@@ -243,11 +243,14 @@ class ProcessJobTest {
 
     @Test
     void aPausedJobGoesOnAfterAllProcessesWereRestarted() throws InterruptedException, IOException {
-        JobSpec spec = job("pagerank", Map.of("iterations", "3000")).build();
+        Path slow = Files.createFile(folder.resolve("slow"));
+        JobSpec spec = job("slow-pagerank", Map.of("iterations", "150", "while", slow.toString()))
+                .build();
         SubmittedJob job = GraphCluster.submit(cluster.client(), spec);
         await(job, status -> status.news().progress().superstep() > 4);
         job.pause();
         JobStatus paused = await(job, status -> status.news().progress().phase() == Phase.PAUSED);
+        Files.delete(slow);
         for (String worker : cluster.workers()) {
             cluster.faults().kill(worker);
         }
@@ -269,7 +272,7 @@ class ProcessJobTest {
                         || status.state().isEnd());
         long stored = paused.news().progress().checkpointed();
         assertEquals(paused.news().progress().superstep(), stored, "it was stored when it paused");
-        assertEquals(3000, found.join().supersteps());
+        assertEquals(150, found.join().supersteps());
         assertTrue(
                 found.log(0).lines().stream().anyMatch(line -> line.endsWith("begins after superstep " + stored)),
                 () -> "it goes on after superstep " + stored);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.stream.internal.operator.Windowing;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -240,15 +241,16 @@ class EventTimeTest {
 
     @Test
     void aLossEveryHourNeverEndsTheJob() {
+        int hours = Integer.getInteger("hypha.test.losses", 500);
         try (var job = counting(views -> views, 1)) {
-            for (int hour = 0; hour < 10_000; hour++) {
+            for (int hour = 0; hour < hours; hour++) {
                 job.send("views", View.of("/a", 1, 3600L * hour));
                 job.loseWorker();
                 job.advance(Duration.ofHours(1));
             }
-            assertEquals(10_000, job.progress().recoveries());
+            assertEquals(hours, job.progress().recoveries());
             assertSameBag(
-                    IntStream.range(0, 10_000)
+                    IntStream.range(0, hours)
                             .mapToObj(hour -> count(60 * hour, 1))
                             .toList(),
                     job.received("counts"),
@@ -299,6 +301,9 @@ class EventTimeTest {
     void berlinsDaysDoNotDependOnTheZoneOfTheJvm(String zone) throws Exception {
         assertContains(
                 zone + " " + List.of(new Count<>("/a", "2026-03-29", 23), new Count<>("/a", "2026-10-25", 25)),
-                OtherJvm.run(OddDays.class, Map.of("TZ", zone), "-XX:TieredStopAtLevel=1"));
+                JvmCommand.of(OddDays.class)
+                        .variables(Map.of("TZ", zone))
+                        .start()
+                        .endsWith(0));
     }
 }

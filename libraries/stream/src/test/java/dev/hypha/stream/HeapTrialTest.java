@@ -9,13 +9,14 @@ import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -38,18 +39,20 @@ class HeapTrialTest {
     @ParameterizedTest
     @ValueSource(strings = {"true", "false"})
     void blockedSink(String exact, @TempDir Path folder) throws Exception {
-        System.out.print(OtherJvm.run(
-                BlockedSink.class,
-                Map.of(),
-                "-Xmx192m",
-                "-Dhypha.trial=" + IS_FULL,
-                "-Dexact=" + exact,
-                "-Dfolder=" + folder));
+        run(JvmCommand.of(BlockedSink.class).options("-Xmx192m", "-Dexact=" + exact, "-Dfolder=" + folder));
     }
 
     @Test
     void distinctKeys() throws Exception {
-        System.out.print(OtherJvm.run(DistinctKeys.class, Map.of(), "-Xmx256m", "-Dhypha.trial=" + IS_FULL));
+        run(JvmCommand.of(DistinctKeys.class).options("-Xmx256m"));
+    }
+
+    private static void run(JvmCommand program) throws Exception {
+        try (ChildJvm jvm = program.optimized()
+                .options("-XX:+ExitOnOutOfMemoryError", "-Dhypha.trial=" + IS_FULL)
+                .start()) {
+            System.out.println(jvm.endsWith(0));
+        }
     }
 
     /// Checks that it gets the numbers from 0 in order, after it has been released.

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /// @param main the class with the main method
 /// @param classPath the class path of the process
 public record Program(String main, String classPath) {
+    private static final String OPTIONS = "hypha.samples.options";
+
     /// A program with the class path of this JVM.
     ///
     /// @param main the class with the main method
@@ -38,13 +40,19 @@ public record Program(String main, String classPath) {
                 "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(cacheOptions());
         command.addAll(collectorOptions());
-        if (Boolean.getBoolean("hypha.samples.brief") && !Boolean.getBoolean("hypha.trial")) {
-            // The processes of tests end before the optimizing compiler pays off.
-            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dhypha.samples.brief=true"));
-        }
+        command.addAll(inheritedOptions());
         command.addAll(List.of("-cp", classPath, main));
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /// The options of a system property, one in each line, which processes hand on to those that they start.
+    private static List<String> inheritedOptions() {
+        String options = System.getProperty(OPTIONS, "");
+        return options.isEmpty()
+                ? List.of()
+                : Stream.concat(options.lines(), Stream.of("-D" + OPTIONS + "=" + options))
+                        .toList();
     }
 
     /// JVMs that share a few processors gain nothing from the threads of G1. Options of the user may choose a
@@ -61,6 +69,6 @@ public record Program(String main, String classPath) {
         String cache = System.getProperty("hypha.aot.cache", "");
         return cache.isEmpty() || !classPath.equals(System.getProperty("java.class.path"))
                 ? List.of()
-                : List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off", "-Xlog:cds*=off");
+                : List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off", "-Xlog:cds*=off", "-Dhypha.aot.cache=" + cache);
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.testkit.cluster;
 
 import dev.hypha.cluster.NodeCommand;
+import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.transport.Transports;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -15,9 +16,7 @@ final class TestWorkerMain {
     private TestWorkerMain() {}
 
     public static void main(String[] arguments) {
-        ProcessHandle.current().parent().ifPresent(parent -> {
-            var unusedEnd = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
-        });
+        ChildJvm.endWithParent();
         Path routes = Path.of(Objects.requireNonNull(System.getProperty(ROUTES), ROUTES));
         NodeCommand command = new NodeCommand(
                 System.getenv(),

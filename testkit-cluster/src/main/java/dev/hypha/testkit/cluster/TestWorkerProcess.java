@@ -1,5 +1,6 @@
 package dev.hypha.testkit.cluster;
 
+import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.transport.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,21 +32,13 @@ final class TestWorkerProcess {
     ///
     /// @param routes the file for [Routes]
     static TestWorkerProcess start(String name, List<Endpoint> peers, Path routes) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", // starts faster, which matters for restarts
-                "-D" + TestWorkerMain.ROUTES + "=" + routes,
-                "-cp",
-                System.getProperty("java.class.path"),
-                TestWorkerMain.class.getName(),
-                "--cluster=test",
-                "--name=" + name,
-                "--listen=tcp://127.0.0.1:0"));
-        peers.forEach(peer -> command.add("--peer=" + peer));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        List<String> arguments =
+                new ArrayList<>(List.of("--cluster=test", "--name=" + name, "--listen=tcp://127.0.0.1:0"));
+        peers.forEach(peer -> arguments.add("--peer=" + peer));
+        ProcessBuilder builder = JvmCommand.of(TestWorkerMain.class.getName(), arguments)
+                .options("-Xmx256m", "-D" + TestWorkerMain.ROUTES + "=" + routes)
+                .builder()
+                .redirectErrorStream(true);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("HYPHA_")); // those are for other nodes
         TestWorkerProcess worker = new TestWorkerProcess(builder.start());
         Thread unusedAsItEndsWithTheProcess =

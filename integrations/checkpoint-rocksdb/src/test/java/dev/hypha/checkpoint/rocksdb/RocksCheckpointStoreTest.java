@@ -13,6 +13,7 @@ import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.testkit.CheckpointStoreContract;
 import dev.hypha.testkit.SmallDisk;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,14 +99,9 @@ class RocksCheckpointStoreTest extends CheckpointStoreContract {
     @Test
     void whatWasSavedOutlivesAKilledProcess() throws Exception {
         Path database = directory.resolve("killed");
-        Process saver = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Saver.class.getName(),
-                        database.toString())
+        Process saver = JvmCommand.of(Saver.class, database.toString())
+                .options("-Xmx64m")
+                .builder()
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         long last = -1;

@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Topology;
-import dev.hypha.testkit.internal.SharedClasses;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,21 +77,12 @@ final class Processes implements AutoCloseable {
                     "coordination.folder=" + folderOf(name)));
             settings.forEach(each -> lines.add("coordination." + each));
         }
-        List<String> command = SharedClasses.java(
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(Path::of)
-                        .toList());
-        command.addAll(List.of(
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Xmx256m",
-                "-XX:MaxDirectMemorySize=128m",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                TrialNode.class.getName(),
-                Files.write(folder.resolve(name + ".properties"), lines).toString()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Path properties = Files.write(folder.resolve(name + ".properties"), lines);
+        Process process = JvmCommand.of(TrialNode.class, properties.toString())
+                .options("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+ExitOnOutOfMemoryError")
+                .builder()
+                .redirectErrorStream(true)
+                .start();
         Child child = new Child(process, new LinkedBlockingQueue<>(), new ConcurrentLinkedQueue<>());
         children.put(name, child);
         Path log = Files.createDirectories(Path.of("target", "trial")).resolve(name + ".log");

@@ -1,15 +1,15 @@
 package dev.hypha.coordination.ratis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Outcome;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class WithoutUnsafeTest {
     private Path directory;
 
     @Test
-    void theStartAndEachFailedCallNameTheFlags() throws IOException {
+    void theStartAndEachFailedCallNameTheFlags() throws Exception {
         String output = run();
 
         String start = output.substring(0, output.indexOf("started"));
@@ -36,7 +36,7 @@ class WithoutUnsafeTest {
     }
 
     @Test
-    void anOpenedPackageIsEnoughForCallsButNotForRaft() throws IOException {
+    void anOpenedPackageIsEnoughForCallsButNotForRaft() throws Exception {
         String output = run(OPEN);
 
         assertFalse(output.contains("HYP-WIRE-008"), output);
@@ -56,22 +56,14 @@ class WithoutUnsafeTest {
         return output.lines().filter(line -> line.startsWith(start)).findFirst().orElse("");
     }
 
-    private String run(String... flags) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=deny",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path")));
-        command.addAll(List.of(flags));
-        command.addAll(
-                List.of(Program.class.getName(), directory.resolve("raft").toString()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            return new String(process.getInputStream().readAllBytes(), UTF_8);
-        } finally {
-            process.destroyForcibly();
+    private String run(String... flags) throws IOException, InterruptedException {
+        try (ChildJvm program = JvmCommand.of(
+                        Program.class, directory.resolve("raft").toString())
+                .options("--sun-misc-unsafe-memory-access=deny")
+                .options(flags)
+                .start()) {
+            int unusedCode = program.awaitExit();
+            return program.output();
         }
     }
 

@@ -3,9 +3,9 @@ package dev.hypha.observability.sdk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,15 +52,7 @@ class DrainingProcessTest {
     }
 
     private static String run(OtlpReceiver receiver) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Draining.class.getName())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = JvmCommand.of(Draining.class).builder().redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment()
                 .putAll(Map.of(
                         "OTEL_EXPORTER_OTLP_ENDPOINT",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -42,17 +43,9 @@ class JavaAgentTest {
     void callsAndWhatTheyDoAreOneTrace() throws Exception {
         assumeTrue(Files.exists(AGENT), () -> "the agent is not in " + AGENT + "; Maven copies it there");
         try (OtlpReceiver receiver = new OtlpReceiver()) {
-            ProcessBuilder builder = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-javaagent:" + AGENT.toAbsolutePath(),
-                            "--enable-native-access=ALL-UNNAMED",
-                            "--sun-misc-unsafe-memory-access=allow",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Application.class.getName(),
-                            receiver.endpoint() + "/v1/nothing")
+            ProcessBuilder builder = JvmCommand.of(Application.class, receiver.endpoint() + "/v1/nothing")
+                    .options("-javaagent:" + AGENT.toAbsolutePath())
+                    .builder()
                     .redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment()
                     .putAll(Map.of(

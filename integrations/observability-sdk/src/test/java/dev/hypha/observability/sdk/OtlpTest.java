@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,17 +26,8 @@ class OtlpTest {
         private final BufferedReader out;
 
         Program(OtlpReceiver receiver, String main, String... arguments) throws IOException {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-Xshare:auto",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    main));
-            command.addAll(List.of(arguments));
-            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+            ProcessBuilder builder =
+                    JvmCommand.of(main, List.of(arguments)).builder().redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment()
                     .putAll(Map.of(
                             "HYPHA_OTEL", "sdk",

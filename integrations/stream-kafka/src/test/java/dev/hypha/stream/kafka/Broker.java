@@ -1,11 +1,11 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.kafka.Waiting.until;
-
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.EventJson;
 import dev.hypha.testkit.FreePorts;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +39,8 @@ final class Broker {
     final String loginAddress = "127.0.0.1:" + FreePorts.next();
     final KafkaCluster cluster = KafkaCluster.at(address);
     private final Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "broker");
-    private final Jvm controller;
-    private Jvm jvm;
+    private final ChildJvm controller;
+    private ChildJvm jvm;
 
     static synchronized Broker running() throws Exception {
         if (shared == null) {
@@ -63,7 +63,7 @@ final class Broker {
                 broker.session.timeout.ms=3000
                 log.dirs=%2$s
                 """.formatted(controllerPort, folder.resolve("metadata")));
-        controller = Jvm.start(folder.resolve("controller.log"), Broker.class, settings);
+        controller = server(settings);
         Files.writeString(folder.resolve("server.properties"), """
                 process.roles=broker
                 node.id=1
@@ -86,9 +86,15 @@ final class Broker {
                         address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
     }
 
+    private static ChildJvm server(Path settings) throws IOException {
+        return JvmCommand.of(Broker.class, settings.toString())
+                .options("-Xmx768m")
+                .start();
+    }
+
     /// Formats the folder with the features of the release, and runs a server.
     public static void main(String[] arguments) {
-        Jvm.endWithParent();
+        ChildJvm.endWithParent();
         System.setProperty("org.slf4j.simpleLogger.log.kafka.server.KafkaRaftServer", "info");
         kafka.tools.StorageTool.execute(
                 new String[] {"format", "--ignore-formatted", "-t", "aHlwaGEtdGVzdC1rYWZrYQ", "-c", arguments[0]},
@@ -98,8 +104,9 @@ final class Broker {
 
     void start() throws Exception {
         if (jvm == null || !jvm.process().isAlive()) {
-            jvm = Jvm.start(folder.resolve("broker.log"), Broker.class, folder.resolve("server.properties"));
-            until(() -> controller.hasPrinted("Kafka Server started") && jvm.hasPrinted("Kafka Server started"));
+            jvm = server(folder.resolve("server.properties"));
+            controller.await("Kafka Server started");
+            jvm.await("Kafka Server started");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class DoomedJob implements ProducerInterceptor<byte[], byte[]> {
     /// Takes the broker, the two topics, the checkpoints' folder, the workers, the transaction timeout, a moment,
     /// and how often that moment passes first.
     public static void main(String[] arguments) throws InterruptedException {
-        Jvm.endWithParent();
+        ChildJvm.endWithParent();
         AtomicInteger passes = new AtomicInteger(Integer.parseInt(arguments[7]));
         observe(moment -> {
             if (moment == Moment.valueOf(arguments[6]) && passes.getAndDecrement() <= 0) {

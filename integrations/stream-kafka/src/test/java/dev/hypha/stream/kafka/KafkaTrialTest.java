@@ -15,6 +15,8 @@ import dev.hypha.stream.View;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.Windows;
 import dev.hypha.stream.kafka.DoomedJob.Moment;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,23 +57,20 @@ class KafkaTrialTest {
 
     /// Feeds a job in another JVM until it reaches a moment, and kills it there.
     private void killAt(Moment moment, int passes, int workers, int timeoutMillis) throws Exception {
+        String[] arguments = Stream.of(
+                        broker.address, input, output, folder.resolve("store"), workers, timeoutMillis, moment, passes)
+                .map(Object::toString)
+                .toArray(String[]::new);
         try (var producer = broker.cluster.producer(Map.of());
-                Jvm job = Jvm.start(
-                        folder.resolve("job.log"),
-                        DoomedJob.class,
-                        broker.address,
-                        input,
-                        output,
-                        folder.resolve("store"),
-                        workers,
-                        timeoutMillis,
-                        moment,
-                        passes)) {
+                ChildJvm job = JvmCommand.of(DoomedJob.class, arguments)
+                        .options("-Xmx768m")
+                        .start()) {
             until(() -> {
                 producer.send(Broker.record(input, sent % PARTITIONS, View.of("/", sent, sent)))
                         .get();
                 sent++;
-                return job.hasPrinted(DoomedJob.WAITS);
+                job.assertRuns();
+                return job.output().contains(DoomedJob.WAITS);
             });
         }
     }

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.checkpoint.FileCheckpointStore;
 import dev.hypha.stream.Count;
 import dev.hypha.stream.Days;
-import dev.hypha.stream.OtherJvm;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.View;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.internal.simulation.MemorySink;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,12 @@ class LargeWindowTrialTest {
 
     @Test
     void largeWindow(@TempDir Path folder) throws Exception {
-        System.out.print(OtherJvm.run(LargeWindowTrialTest.class, Map.of(), "-Xmx384m", "-Dfolder=" + folder));
+        try (ChildJvm jvm = JvmCommand.of(LargeWindowTrialTest.class)
+                .optimized()
+                .options("-Xmx384m", "-XX:+ExitOnOutOfMemoryError", "-Dfolder=" + folder)
+                .start()) {
+            System.out.println(jvm.endsWith(0));
+        }
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.spi.Sink;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,15 +57,8 @@ class KilledSinkTrialTest {
         long last = 0;
         for (int kill = 0; kill < (FilesTrialTest.FULL ? 50 : 2); kill++) {
             Path appended = folder.resolve("appended" + kill);
-            Process writer = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            getClass().getName(),
-                            appended.toString(),
-                            published.toString())
+            Process writer = JvmCommand.of(getClass(), appended.toString(), published.toString())
+                    .builder()
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             Path file;

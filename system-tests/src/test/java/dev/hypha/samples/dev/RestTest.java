@@ -1,0 +1,309 @@
+package dev.hypha.samples.dev;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.system.SampleJvms;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The whole REST API by `curl`, and whether the documents agree with it.
+@Timeout(300)
+@ExtendWith(SampleJvms.class)
+class RestTest {
+    private static final Path PAGE = Path.of("..", "docs", "console.md");
+
+    private static DevProcess dev;
+    private static Curl curl;
+
+    @BeforeAll
+    static void start(@TempDir Path temporary) throws Exception {
+        dev = DevProcess.start(temporary, "--no-load", "--nodes", "2");
+        curl = new Curl(dev.address());
+    }
+
+    @AfterAll
+    static void stop() {
+        dev.close();
+    }
+
+    @Test
+    void theShippedOpenApiFileIsThatOfTheServer() throws Exception {
+        JsonNode served = curl.unchecked(200, "GET", "/openapi.json");
+        DefaultPrettyPrinter style = new DefaultPrettyPrinter(
+                Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER));
+        Path actual = Files.writeString(
+                Path.of("target", "openapi.json"), Curl.JSON.writer(style).writeValueAsString(served) + "\n");
+
+        assertTrue(
+                served.equals(Curl.JSON.readTree(Curl.SHIPPED.toFile())),
+                "if the change is intended, copy samples/" + actual + " to docs");
+    }
+
+    @Test
+    void theManualListsExactlyTheRoutesAndTheirParameters() throws Exception {
+        JsonNode paths = Curl.JSON.readTree(Curl.SHIPPED.toFile()).get("paths");
+        Set<String> listed = new TreeSet<>();
+        Pattern.compile("(?m)^\\| `(GET|POST) (\\S+)` \\|([^|]*)\\|")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .forEach(row -> {
+                    listed.add(row.group(1) + " " + row.group(2));
+                    String parameters = paths.path(row.group(2))
+                            .path(row.group(1).toLowerCase(Locale.ROOT))
+                            .path("parameters")
+                            .valueStream()
+                            .filter(each -> each.get("in").asText().equals("query"))
+                            .map(each -> each.get("name").asText())
+                            .collect(Collectors.joining(", "));
+                    assertEquals(parameters, row.group(3).strip(), row.group());
+                });
+
+        assertEquals(curl.described(), listed);
+    }
+
+    @Test
+    void everyRouteWorksAndItsAnswerFitsTheFile() throws Exception {
+        curl.await("/overview", it -> it.get("nodesAnswering").asInt() == 2);
+        assertEquals("dev", curl.get("/session").get("cluster").asText());
+        exampleOfTheManual();
+        tasks();
+        jobs();
+        streams();
+        curl.await("/coordination", it -> it.at("/groups/0/leader").asText().equals("worker-1"));
+        assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
+        plans();
+        nodes();
+
+        assertEquals(curl.described(), curl.used());
+    }
+
+    private static void exampleOfTheManual() throws Exception {
+        String script = Pattern.compile("(?s)```sh\n(.*?)```")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        ProcessBuilder shell = new ProcessBuilder(
+                        "sh",
+                        "-ec",
+                        script.replace("127.0.0.1:7100", dev.address().getAuthority()))
+                .directory(new File(".."));
+        shell.environment().putAll(Map.of("TOKEN", dev.address().getFragment().replace("token=", ""), "no_proxy", "*"));
+
+        List<String> answers = DevProcess.output(shell).lines().toList();
+
+        assertFalse(answers.toString().contains("HYP-API"), answers::toString);
+        String task =
+                "/tasks/" + Curl.JSON.readTree(answers.getFirst()).get("id").asText();
+        assertEquals(
+                "parcel-42",
+                curl.await(task, it -> it.hasNonNull("outcome")).get("result").asText());
+    }
+
+    private static void tasks() throws Exception {
+        String[] hanging = {
+            "-H",
+            "Idempotency-Key: 1",
+            "-d",
+            "{\"function\": \"dev.hypha.samples.dev.Shop.checkout\", \"arguments\": [1], \"timeoutSeconds\": 900}"
+        };
+        String id = curl.post("/tasks", hanging).get("id").asText();
+        String task = "/tasks/" + id;
+        assertEquals(id, curl.post("/tasks", hanging).get("id").asText());
+        String child = curl.await(
+                        "/tasks?function=reserve&state=running",
+                        it -> it.get("total").asInt() == 1)
+                .at("/tasks/0/id")
+                .asText();
+
+        assertEquals("waiting", curl.get(task).get("state").asText());
+        assertEquals(1, curl.get(task).at("/children/succeeded").asInt());
+        assertEquals(child, curl.get(task + "/tree").get("deepestRunning").asText());
+        assertTrue(curl.get("/tasks/" + child + "/stack").toString().contains("Shop.reserve"));
+        assertFalse(curl.get(task + "/explain").at("/placement/verdicts").isEmpty());
+        assertEquals(
+                "order 1 is paid with 1730 cents",
+                curl.get(task + "/logs").at("/lines/0/text").asText());
+        assertTrue(curl.get("/functions").toString().contains("[{\"name\":\"order\",\"type\":\"int\"}]"));
+        curl.await(
+                "/metrics?function=reserve&seconds=1",
+                it -> it.at("/points/0/running").asInt() == 1);
+
+        curl.post(task + "/cancel");
+        assertEquals(
+                "cancelled",
+                curl.await(task + "?waitSeconds=8", it -> it.hasNonNull("outcome"))
+                        .get("outcome")
+                        .asText());
+        curl.await("/ended-tasks?outcome=cancelled", it -> it.get("total").asInt() == 3);
+        curl.expect(409, "POST", task + "/cancel");
+        assertEquals(3, curl.get("/events?subject=tasks/" + id).get("events").size());
+        assertTrue(dev.hypha("task", "logs", id).contains("INFO order 1 is paid"));
+    }
+
+    private static void jobs() throws Exception {
+        String file = curl.get("/dev")
+                .get("job")
+                .asText()
+                .replace("iterations: 20000", "iterations: 20000000")
+                .replace("scale: 17", "scale: 8");
+        curl.expect(404, "GET", "/jobs/ranks");
+        curl.post("/job-master");
+        assertEquals(
+                "load",
+                curl.post("/job-check", "--data-binary", file)
+                        .at("/stages/0/name")
+                        .asText());
+        assertTrue(curl.expect(400, "POST", "/jobs", "--data-binary", file.replace("scale", "skale"))
+                .toString()
+                .contains("skale"));
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
+        String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
+        String job = "/jobs/" + curl.post("/jobs", keyed).get("id").asText();
+        assertEquals(job, "/jobs/" + curl.post("/jobs", keyed).get("id").asText());
+
+        curl.await(job + "/metrics", it -> it.get("points").size() > 1);
+        assertTrue(curl.get("/job-workers").toString().contains("ranks"));
+        curl.post("/jobs/ranks/pause");
+        curl.await(job, it -> it.at("/progress/phase").asText().equals("paused"));
+        assertTrue(curl.get(job + "/explain").get("crash").asText().contains("repeat 0 supersteps"));
+        assertTrue(curl.get(job + "/events").findValuesAsText("kind").containsAll(List.of("start", "checkpoint")));
+        assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
+        assertTrue(curl.get("/overview").toString().contains("The job ranks is paused"));
+        assertEquals("running", curl.post(job + "/resume").get("state").asText());
+        curl.post(job + "/cancel");
+        curl.await("/jobs?state=cancelled&name=RANK", it -> it.get("total").asInt() == 1);
+        curl.expect(409, "POST", job + "/pause");
+
+        String brief = "/jobs/"
+                + curl.post("/jobs", "--data-binary", file.replace("20000000", "3"))
+                        .get("id")
+                        .asText();
+        assertEquals(
+                3,
+                curl.await(brief, it -> it.hasNonNull("result"))
+                        .at("/progress/superstep")
+                        .asInt());
+    }
+
+    private static void streams() throws Exception {
+        String file = curl.get("/dev").get("stream").asText();
+        curl.expect(404, "GET", "/streams/shop-traffic");
+        assertEquals(
+                "stream",
+                curl.post("/job-kind", "--data-binary", file).get("kind").asText());
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
+        String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
+        String job = "/streams/" + curl.post("/streams", keyed).get("id").asText();
+        assertEquals(job, "/streams/" + curl.post("/streams", keyed).get("id").asText());
+        curl.expect(409, "POST", "/streams", "--data-binary", file);
+
+        curl.await(job, it -> it.at("/progress/events").asLong() > 0);
+        curl.post("/streams/shop-traffic/pause");
+        JsonNode paused =
+                curl.await(job, it -> it.at("/progress/phase").asText().equals("paused"));
+        assertEquals(
+                paused.at("/progress/checkpoint"),
+                curl.post(job + "/savepoints", "-d", "{\"name\": \"kept\"}").get("checkpoint"));
+        assertEquals("kept", curl.get(job + "/savepoints").at("/savepoints/0").asText());
+        assertTrue(curl.post(job + "/savepoints/kept/delete").get("savepoints").isEmpty());
+        assertEquals(
+                "fits",
+                curl.post("/stream-check", "--data-binary", file)
+                        .at("/states/0/verdict")
+                        .asText());
+        assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
+        curl.post(job + "/resume", "-d", "{\"workers\": 2}");
+        curl.await(job, it -> it.get("workers").size() == 2);
+        curl.post(job + "/cancel");
+        curl.await("/streams?state=cancelled&name=SHOP", it -> it.get("total").asInt() == 1);
+        curl.expect(409, "POST", job + "/pause");
+    }
+
+    private static void plans() throws Exception {
+        String file = """
+                name: rest
+                settings: {version: 2, health.instances: []}
+                stages: [{name: set, steps: [{type: set-configuration, target: "${folder}/${tenant}.json", set: {on: true}}]}]
+                tenants: [{name: good, settings: {health: none}}, {name: bad, wave: 2}, {name: late, wave: 3}]
+                """;
+        assertEquals(
+                "true",
+                curl.post("/plan-check", "--data-binary", file)
+                        .at("/tasks/0/stages/0/changes/0/after")
+                        .asText());
+        assertTrue(curl.expect(400, "POST", "/plans", "--data-binary", file.replace("${folder}", "/elsewhere"))
+                .toString()
+                .contains("rollout.allow"));
+        assertTrue(curl.expect(400, "POST", "/job-check", "--data-binary", "name: " + "[".repeat(20_000))
+                .toString()
+                .contains("nested too deeply"));
+        String[] keyed = {"-H", "Idempotency-Key: 1", "--data-binary", file};
+        String plan = "/plans/" + curl.post("/plans", keyed).get("id").asText();
+        assertEquals(plan, "/plans/" + curl.post("/plans", keyed).get("id").asText());
+        curl.await("/overview", it -> it.toString().contains("The plan rest waits for an order"));
+        assertEquals("bad", curl.get(plan + "?limit=1").at("/tasks/0/tenant").asText());
+        assertEquals("[\"late\"]", curl.post(plan + "/pause").get("tenants").toString());
+        curl.post(plan + "/resume");
+        curl.expect(409, "POST", plan + "/resume");
+        long before = curl.get(plan + "/events").get("next").asLong();
+        curl.post(plan + "/retry", "-d", "{\"afresh\": true}");
+        assertEquals(
+                "task_retried",
+                curl.get(plan + "/events?after=" + before).at("/events/0/kind").asText());
+        curl.post(plan + "/cancel", "-d", "{\"tenants\": [\"late\"]}");
+        curl.post(plan + "/rollback");
+        curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
+        curl.post(plan + "/forget");
+        curl.expect(404, "GET", plan);
+    }
+
+    private static void nodes() throws Exception {
+        String node = "/nodes/worker-2";
+        JsonNode workers = curl.get("/nodes");
+        assertTrue(workers.at("/nodes/0/application/code").isTextual(), workers::toString);
+        assertEquals(workers.at("/nodes/0/application"), workers.at("/nodes/1/application"));
+        assertEquals(1, curl.post(node + "/cordon").get("taints").size());
+        assertEquals(0, curl.post(node + "/uncordon").get("taints").size());
+        assertEquals(
+                "eu",
+                curl.post(node + "/labels", "-d", "{\"changes\": [\"zone=eu\"]}")
+                        .at("/labels/zone")
+                        .asText());
+        assertEquals(
+                1,
+                curl.post(node + "/taints", "-d", "{\"changes\": [\"spot:NoSchedule\"]}")
+                        .get("taints")
+                        .size());
+        curl.post(node + "/drain?withinSeconds=5");
+        curl.await("/nodes", it -> it.at("/nodes/0/state").asText().equals("left"));
+        assertFalse(
+                curl.post("/dev/workers/worker-2/kill").at("/workers/1/alive").asBoolean());
+        curl.post("/dev/workers/worker-2/start");
+        curl.await("/overview", it -> it.get("nodesAnswering").asInt() == 2);
+    }
+}

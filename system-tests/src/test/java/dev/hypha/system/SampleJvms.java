@@ -1,0 +1,32 @@
+package dev.hypha.system;
+
+import dev.hypha.samples.workers.Program;
+import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.SharedClasses;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// Makes the JVMs that the samples start themselves ([Program]) as lean as those of [JvmCommand], with one archive of
+/// classes for all. The full forms of trials keep the settings that users have.
+public final class SampleJvms implements BeforeAllCallback {
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+        if (Boolean.getBoolean("hypha.trial")) {
+            return;
+        }
+        System.setProperty(
+                "hypha.samples.options",
+                Stream.concat(JvmCommand.LEAN.stream(), JvmCommand.coverageAgent().stream())
+                        .collect(Collectors.joining("\n")));
+        SharedClasses.trainedBy(
+                        JvmCommand.of("dev.hypha.cli.TrainingRun", List.of("dev.hypha.samples.quickstart.Training")))
+                .ifPresent(archive -> {
+                    System.setProperty("hypha.aot.cache", archive.toString());
+                    System.setProperty("java.class.path", SharedClasses.jarsFirst(JvmCommand.ownClassPath()));
+                });
+    }
+}
