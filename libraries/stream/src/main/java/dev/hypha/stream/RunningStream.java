@@ -2,11 +2,11 @@ package dev.hypha.stream;
 
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.stream.internal.driver.Driver;
-import dev.hypha.stream.internal.driver.ThreadCrew;
+import dev.hypha.stream.internal.driver.ThreadWorkerGroup;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.state.Archive;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -28,8 +28,8 @@ public final class RunningStream implements AutoCloseable {
         this.job = job;
         this.driver = new Driver(
                 job,
-                new ThreadCrew(job, workers),
-                new Driver.Surroundings(
+                new ThreadWorkerGroup(job, workers),
+                new Driver.Environment(
                         InstantSource.system(),
                         new SecureRandom(),
                         Thread::startVirtualThread,
@@ -43,7 +43,7 @@ public final class RunningStream implements AutoCloseable {
             driver.run();
         } catch (InterruptedException | RuntimeException | Error e) {
             StreamException failed =
-                    StreamException.of(Breakdown.of("the driver", e).getMessage(), StreamException.Kind.FAILED);
+                    StreamException.of(ExecutionFailure.of("the driver", e).getMessage(), StreamException.Kind.FAILED);
             LOG.error("job {}: {}", job.name(), failed.getMessage());
             failure = failed;
         }

@@ -22,7 +22,7 @@ final class TopicReader<T> implements Source.Reader<T> {
     private final KafkaSource<T> source;
     private final Source.Context<T> context;
     private final RecordValues<T> values;
-    private final Contact contact;
+    private final BrokerLiveness liveness;
     private final ClientThread surveying;
     private final ClientThread fetching;
     private final Map<Integer, BufferedPartition<T>> partitions = new ConcurrentSkipListMap<>();
@@ -33,7 +33,7 @@ final class TopicReader<T> implements Source.Reader<T> {
         this.source = source;
         this.context = context;
         this.values = new RecordValues<>(context.type());
-        this.contact = new Contact(context.silence(), System.nanoTime());
+        this.liveness = new BrokerLiveness(context.silence(), System.nanoTime());
         this.base = Position.restore(context);
         this.surveying = new ClientThread(source.topic);
         this.fetching = new ClientThread(source.topic);
@@ -45,7 +45,7 @@ final class TopicReader<T> implements Source.Reader<T> {
         try (TopicAdmin admin = new TopicAdmin(source.topic)) {
             survey(admin);
             while (thread.proceed()) {
-                Thread.sleep(contact.pause());
+                Thread.sleep(liveness.pause());
                 survey(admin);
             }
         }
@@ -74,7 +74,7 @@ final class TopicReader<T> implements Source.Reader<T> {
                         IsolationLevel.READ_UNCOMMITTED)
                 .forEach((number, end) ->
                         partitions.computeIfAbsent(number, this::open).endsAt(end));
-        contact.answered(asked, System.nanoTime());
+        liveness.answered(asked, System.nanoTime());
         isListed = true;
     }
 
@@ -85,10 +85,10 @@ final class TopicReader<T> implements Source.Reader<T> {
     /// Why an empty buffer says nothing about its partition.
     private Optional<String> obstacle() {
         long now = System.nanoTime();
-        if (!contact.isFresh(now)) {
+        if (!liveness.isFresh(now)) {
             return surveying.trouble().or(() -> Optional.of(source.topic.cluster() + " has not answered"));
         }
-        return contact.isRecovering(now)
+        return liveness.isRecovering(now)
                 ? Optional.of("its producers get time to catch up after an outage")
                 : fetching.trouble();
     }

@@ -27,7 +27,7 @@ import org.rocksdb.WriteOptions;
 public final class RocksState implements StateStore {
     private static final long BUFFER_BYTES = 32 << 20;
 
-    private final Scratch scratch;
+    private final StateFolder folder;
     private final BloomFilter filter = new BloomFilter();
     private final Options options = new Options()
             .setCreateIfMissing(true)
@@ -40,10 +40,10 @@ public final class RocksState implements StateStore {
     private final Set<Scan> scans = ConcurrentHashMap.newKeySet();
     private final RocksDB database;
 
-    private RocksState(Scratch scratch) {
-        this.scratch = scratch;
+    private RocksState(StateFolder folder) {
+        this.folder = folder;
         try {
-            this.database = RocksDB.open(options, scratch.folder.toString());
+            this.database = RocksDB.open(options, folder.path.toString());
         } catch (RocksDBException e) {
             release();
             throw failure(e);
@@ -54,13 +54,13 @@ public final class RocksState implements StateStore {
     public static StateStore.Factory in(Path parent) {
         return () -> {
             RocksDB.loadLibrary();
-            return new RocksState(new Scratch(parent));
+            return new RocksState(new StateFolder(parent));
         };
     }
 
     private UncheckedIOException failure(RocksDBException cause) {
         return new UncheckedIOException(
-                new IOException("RocksDB has failed in " + scratch.folder + ": " + cause.getMessage(), cause));
+                new IOException("RocksDB has failed in " + folder.path + ": " + cause.getMessage(), cause));
     }
 
     @Override
@@ -153,6 +153,6 @@ public final class RocksState implements StateStore {
         unlogged.close();
         options.close();
         filter.close();
-        scratch.close();
+        folder.close();
     }
 }

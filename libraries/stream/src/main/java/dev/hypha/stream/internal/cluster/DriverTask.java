@@ -14,7 +14,7 @@ import dev.hypha.jobs.internal.StorePatience;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.internal.driver.Driver;
 import dev.hypha.stream.internal.plan.Job;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -78,8 +78,8 @@ public final class DriverTask {
             Job job = StorePatience.OF_DRIVERS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, this::note);
             Driver driver = new Driver(
                     job,
-                    new ClusterCrew(task, master, plan.staffing(), work),
-                    new Driver.Surroundings(
+                    new ClusterWorkerGroup(task, master, plan.staffing(), work),
+                    new Driver.Environment(
                             InstantSource.system(), new SecureRandom(), Thread::startVirtualThread, this::note));
             progress = driver::progress;
             master.begin(driver::order);
@@ -89,11 +89,11 @@ public final class DriverTask {
                     "",
                     driver.progress());
         } catch (RuntimeException | Error e) {
-            Breakdown breakdown = Breakdown.of("the driver on " + task.node(), e);
-            if (breakdown.why() == Breakdown.Cause.LOST || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
+            ExecutionFailure failure = ExecutionFailure.of("the driver on " + task.node(), e);
+            if (failure.why() == ExecutionFailure.Cause.LOST || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
                 throw e; // the master starts another driver
             }
-            StreamPlan.Ending plain = plan.ended(JobState.FAILED, breakdown.getMessage());
+            StreamPlan.Ending plain = plan.ended(JobState.FAILED, failure.getMessage());
             return progress.get().phase().isEnd()
                     ? new StreamPlan.Ending(plain.how(), plain.failure(), progress.get())
                     : plain;

@@ -9,7 +9,7 @@ import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.Threads;
 import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.data.Codecs;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Round;
 import dev.hypha.stream.internal.worker.WorkerLoop;
 import java.nio.ByteBuffer;
@@ -77,9 +77,9 @@ final class Pipe implements AutoCloseable {
         return bytes;
     }
 
-    private Breakdown lost(Throwable cause) {
-        return new Breakdown(
-                Breakdown.Cause.LOST, "the connection to node " + node + " is lost: " + cause.getMessage());
+    private ExecutionFailure lost(Throwable cause) {
+        return new ExecutionFailure(
+                ExecutionFailure.Cause.LOST, "the connection to node " + node + " is lost: " + cause.getMessage());
     }
 
     void send(byte[] message) throws InterruptedException {

@@ -5,7 +5,7 @@ import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.plan.Job;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Round;
 import dev.hypha.stream.internal.worker.WorkerLoop;
@@ -43,7 +43,7 @@ public final class WorkerTask implements WorkerLoop.Links, AutoCloseable {
                     links.nextRound();
                 }
                 return true;
-            } catch (Breakdown driverIsGone) {
+            } catch (ExecutionFailure driverIsGone) {
                 return false;
             }
         });

@@ -5,7 +5,7 @@ import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Archive;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.state.Resumption;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Report;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class CheckpointCycle {
         }
         if (commit != null && commit.isDone()) {
             if (commit.state() == Future.State.FAILED) {
-                throw Breakdown.of("the commit of a checkpoint", commit.exceptionNow());
+                throw ExecutionFailure.of("the commit of a checkpoint", commit.exceptionNow());
             }
             last = commit.resultNow();
             committed = last.number();
@@ -114,8 +114,8 @@ final class CheckpointCycle {
                 totals,
                 shares);
         if (!archive.commit(checkpoint, previous)) {
-            throw new Breakdown(
-                    Breakdown.Cause.LOST,
+            throw new ExecutionFailure(
+                    ExecutionFailure.Cause.LOST,
                     "another driver has committed checkpoint " + checkpoint.number() + "; does a second job named '"
                             + job.name() + "' use this store?");
         }

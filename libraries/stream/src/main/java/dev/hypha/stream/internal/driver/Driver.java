@@ -8,7 +8,7 @@ import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.StreamProgress.Phase;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.state.Resumption;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
@@ -31,7 +31,7 @@ public final class Driver {
     public static final int LOSSES_MAX = 20;
 
     private static final Duration STEADY = Duration.ofMinutes(1);
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofMillis(100);
     private static final int RETRY_DOUBLINGS = 6;
 
@@ -39,12 +39,12 @@ public final class Driver {
     ///
     /// @param background commits checkpoints
     /// @param log receives the lines of the job's log
-    public record Surroundings(
+    public record Environment(
             InstantSource clock, RandomGenerator random, Executor background, Consumer<String> log) {}
 
     private final Job job;
-    private final Crew crew;
-    private final Surroundings outside;
+    private final WorkerGroup workerGroup;
+    private final Environment environment;
     private final Resumption resumption;
     private final Monitor monitor;
     private volatile DriverOrder order = DriverOrder.GO;
@@ -55,12 +55,12 @@ public final class Driver {
     private int losses;
     private Optional<String> move = Optional.empty();
 
-    public Driver(Job job, Crew crew, Surroundings outside) {
+    public Driver(Job job, WorkerGroup workerGroup, Environment environment) {
         this.job = job;
-        this.crew = crew;
-        this.outside = outside;
+        this.workerGroup = workerGroup;
+        this.environment = environment;
         this.resumption = new Resumption(job);
-        this.monitor = new Monitor(job, outside.log);
+        this.monitor = new Monitor(job, environment.log);
     }
 
     /// Pauses, resumes or stops the job. A stop is final.
@@ -80,7 +80,7 @@ public final class Driver {
     }
 
     private long now() {
-        return outside.clock.millis();
+        return environment.clock.millis();
     }
 
     /// Steps in real time until the job has ended.
@@ -92,7 +92,7 @@ public final class Driver {
                 Thread.sleep(step());
             }
         } finally {
-            crew.halt();
+            workerGroup.halt();
         }
     }
 
@@ -104,8 +104,8 @@ public final class Driver {
         try {
             try {
                 return execution == null ? launch() : advance(execution);
-            } catch (Breakdown breakdown) {
-                return recover(breakdown);
+            } catch (ExecutionFailure failure) {
+                return recover(failure);
             }
         } catch (StreamException | CheckpointException e) {
             if (StorePatience.isLoss(e)) {
@@ -127,9 +127,9 @@ public final class Driver {
         if (lost != null && lost.checkpoints.isCommitting()) {
             return RETRY;
         }
-        Resumption.Point point = resumption.choose(outside.random.nextLong());
-        Optional<String> obstacle = crew.launch(new Launch(
-                HexFormat.of().toHexDigits(outside.random.nextLong()),
+        Resumption.Point point = resumption.choose(environment.random.nextLong());
+        Optional<String> obstacle = workerGroup.launch(new Launch(
+                HexFormat.of().toHexDigits(environment.random.nextLong()),
                 job.plan().fingerprint(),
                 point));
         if (obstacle.isPresent()) {
@@ -138,26 +138,26 @@ public final class Driver {
         }
         monitor.launched(point);
         move = Optional.empty();
-        execution = new Execution(job, point, outside.background, now());
+        execution = new Execution(job, point, environment.background, now());
         return Duration.ZERO;
     }
 
     private Duration advance(Execution current) throws InterruptedException {
         DriverOrder wanted = order;
-        move = move.or(() -> crew.reasonToMove(job.store().isPresent()));
-        boolean rests = wanted != DriverOrder.GO || current.isExhausted() || move.isPresent();
+        move = move.or(() -> workerGroup.reasonToMove(job.store().isPresent()));
+        boolean isStopping = wanted != DriverOrder.GO || current.isExhausted() || move.isPresent();
         if (wanted == DriverOrder.CANCEL && isStopOverdue(current)) {
-            outside.log.accept("stops without waiting longer; " + current.last().waiting()
+            environment.log.accept("stops without waiting longer; " + current.last().waiting()
                     + " results are not published until the job is resumed");
             monitor.enter(Phase.STOPPED);
             return Duration.ZERO;
         }
-        Round round = running == null ? current.next(now(), rests) : running;
+        Round round = running == null ? current.next(now(), isStopping) : running;
         if (running == null) {
             running = round;
-            crew.begin(round);
+            workerGroup.begin(round);
         }
-        Optional<List<Report>> reports = crew.reports();
+        Optional<List<Report>> reports = workerGroup.reports();
         if (reports.isEmpty()) {
             return Duration.ZERO;
         }
@@ -165,38 +165,38 @@ public final class Driver {
         current.observe(new Barrier(round, reports.get()), now());
         monitor.observe(current, now());
         if (move.isPresent() && current.canMove() && !current.isExhausted()) {
-            outside.log.accept("moves its workers, because " + move.get());
+            environment.log.accept("moves its workers, because " + move.get());
             execution = null;
-            crew.halt();
+            workerGroup.halt();
             return Duration.ZERO;
         }
-        monitor.enter(rests ? restingPhase(current, wanted) : Phase.RUNNING);
-        return phase().isEnd() ? Duration.ZERO : current.pause(now(), rests);
+        monitor.enter(isStopping ? stoppingPhase(current, wanted) : Phase.RUNNING);
+        return phase().isEnd() ? Duration.ZERO : current.pause(now(), isStopping);
     }
 
     /// A stop waits longer for a checkpoint that is being stored than for a sink or a step that blocks.
     private boolean isStopOverdue(Execution current) {
-        boolean isStuck = running != null && now() - running.now() > STOP_PATIENCE.toMillis();
-        return now() - orderedAt > STOP_PATIENCE.toMillis() * (isStuck || current.checkpoints.isIdle() ? 1 : 10);
+        boolean isStuck = running != null && now() - running.now() > STOP_TIMEOUT.toMillis();
+        return now() - orderedAt > STOP_TIMEOUT.toMillis() * (isStuck || current.checkpoints.isIdle() ? 1 : 10);
     }
 
-    private static Phase restingPhase(Execution current, DriverOrder wanted) {
+    private static Phase stoppingPhase(Execution current, DriverOrder wanted) {
         if (!current.isSettled()) {
             return Phase.SETTLING;
         }
         return current.isExhausted() ? Phase.DONE : wanted == DriverOrder.PAUSE ? Phase.PAUSED : Phase.STOPPED;
     }
 
-    private Duration recover(Breakdown breakdown) throws InterruptedException {
+    private Duration recover(ExecutionFailure failure) throws InterruptedException {
         Execution ended = Objects.requireNonNull(execution, "a launch does not break down");
         execution = null;
         running = null;
         lost = ended;
-        crew.halt();
-        switch (breakdown.why()) {
-            case FATAL -> throw StreamException.of(breakdown.getMessage(), StreamException.Kind.FAILED);
-            case DAMAGED -> resumption.damaged(ended.point.base(), breakdown.getMessage());
-            case OVERTAKEN -> resumption.overtaken(ended.point, breakdown.getMessage());
+        workerGroup.halt();
+        switch (failure.why()) {
+            case FATAL -> throw StreamException.of(failure.getMessage(), StreamException.Kind.FAILED);
+            case DAMAGED -> resumption.damaged(ended.point.base(), failure.getMessage());
+            case OVERTAKEN -> resumption.overtaken(ended.point, failure.getMessage());
             case LOST -> {}
         }
         boolean wasSteady = ended.checkpoints.committed() > ended.point.committed()
@@ -206,9 +206,9 @@ public final class Driver {
             throw new StreamException(
                     StreamException.Kind.FAILED,
                     "the job lost its workers " + losses + " times in a row without progress, last by: "
-                            + breakdown.getMessage() + "; remove the cause, and resume the job");
+                            + failure.getMessage() + "; remove the cause, and resume the job");
         }
-        monitor.lost(breakdown.getMessage());
+        monitor.lost(failure.getMessage());
         return losses == 1 ? Duration.ZERO : RETRY.multipliedBy(1L << Math.min(losses - 2, RETRY_DOUBLINGS));
     }
 

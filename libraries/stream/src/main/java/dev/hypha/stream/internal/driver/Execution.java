@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/// Decides the rounds of one crew, from its launch to its loss.
+/// Decides the rounds of one [WorkerGroup], from its launch to its loss.
 final class Execution {
     private static final int READ_MILLIS_MIN = 20;
     private static final int READ_MILLIS_MAX = 50;
@@ -65,10 +65,10 @@ final class Execution {
 
     /// Orders the next round.
     ///
-    /// @param rests whether the job is to pause or to end
-    Round next(long now, boolean rests) {
+    /// @param isStopping whether the job is to pause or to end
+    Round next(long now, boolean isStopping) {
         Report.Flow flow = last.flow();
-        boolean fires = !rests && flow == Report.Flow.OPEN;
+        boolean fires = !isStopping && flow == Report.Flow.OPEN;
         boolean reads = fires && !last.isUnfinished() && !clock.hasEnded();
         int millis = reads ? (int) Math.clamp(BARRIERS_PER_ROUND * barrierMillis, READ_MILLIS_MIN, READ_MILLIS_MAX) : 0;
         long number = last.round().number() + 1;
@@ -76,7 +76,7 @@ final class Execution {
         boolean takes = job.store().isPresent()
                 && checkpoints.isIdle()
                 && flow != Report.Flow.VERIFYING
-                && isCheckpointDue(now, rests);
+                && isCheckpointDue(now, isStopping);
         if (takes) {
             checkpointAt = now;
             isCheckpointWanted = false;
@@ -91,9 +91,9 @@ final class Execution {
                 checkpoints.committed());
     }
 
-    /// A resting job stores its state, and stores it again without the results when they are published.
-    private boolean isCheckpointDue(long now, boolean rests) {
-        if (rests) {
+    /// A job that pauses or ends stores its state, and stores it again without the results when they are published.
+    private boolean isCheckpointDue(long now, boolean isStopping) {
+        if (isStopping) {
             return !isStored() || (last.waiting() == 0 && !isSettled());
         }
         return isCheckpointWanted
@@ -146,13 +146,13 @@ final class Execution {
     }
 
     /// How long to wait before the next round.
-    Duration pause(long now, boolean rests) {
-        boolean isBusy = !rests
+    Duration pause(long now, boolean isStopping) {
+        boolean isBusy = !isStopping
                 && last.flow() == Report.Flow.OPEN
                 && (last.hasBacklog() || !last.hasRead() || last.isUnfinished() || clock.hasEnded());
         long period = isBusy
                 ? 0
-                : last.hasRead() ? READ_MILLIS_MIN : rests && isSettled() ? 4 * READ_MILLIS_MAX : READ_MILLIS_MIN / 4;
+                : last.hasRead() ? READ_MILLIS_MIN : isStopping && isSettled() ? 4 * READ_MILLIS_MAX : READ_MILLIS_MIN / 4;
         return Duration.ofMillis(Math.clamp(last.round().now() + period - now, 0, period));
     }
 }

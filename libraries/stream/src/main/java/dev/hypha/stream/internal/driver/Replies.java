@@ -1,6 +1,6 @@
 package dev.hypha.stream.internal.driver;
 
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.WorkerLoop;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Collects the replies of the workers of one execution. Any thread adds them.
 public final class Replies {
-    private static final long PATIENCE_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     private final int workers;
     private final BlockingQueue<WorkerLoop.Reply> arrived = new LinkedBlockingQueue<>();
@@ -27,15 +27,15 @@ public final class Replies {
         arrived.add(reply);
     }
 
-    /// See [Crew#reports].
+    /// See [WorkerGroup#reports].
     public Optional<List<Report>> await() throws InterruptedException {
         while (reports.size() < workers) {
-            switch (arrived.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+            switch (arrived.poll(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 case null -> {
                     return Optional.empty();
                 }
                 case WorkerLoop.Finished(int worker, Report report) -> reports.put(worker, report);
-                case WorkerLoop.Failed(Breakdown.Cause why, String message) -> throw new Breakdown(why, message);
+                case WorkerLoop.Failed(ExecutionFailure.Cause why, String message) -> throw new ExecutionFailure(why, message);
             }
         }
         List<Report> all = List.copyOf(reports.values());

@@ -19,7 +19,7 @@ final class Cursor<T> implements Source.Partition<T> {
     final Head<T> head;
     private final boolean follows;
     private final LineCounter counter = new LineCounter();
-    private Sighting seen;
+    private FileStat seen;
     private Mark mark;
     private @Nullable String id;
 
@@ -35,7 +35,7 @@ final class Cursor<T> implements Source.Partition<T> {
     /// Whether the last read did not find the file, or found other content.
     private boolean isInDoubt;
 
-    Cursor(Sighting seen, Head<T> head, Mark mark, boolean follows) {
+    Cursor(FileStat seen, Head<T> head, Mark mark, boolean follows) {
         this.seen = seen;
         this.head = head;
         this.mark = mark;
@@ -49,7 +49,7 @@ final class Cursor<T> implements Source.Partition<T> {
         return mark;
     }
 
-    Sighting seen() {
+    FileStat seen() {
         return seen;
     }
 
@@ -69,7 +69,7 @@ final class Cursor<T> implements Source.Partition<T> {
     }
 
     /// Notes that the file is still the same, after a change of its name or size.
-    void confirm(Sighting now) {
+    void confirm(FileStat now) {
         seen = now;
         expected = now.size();
         isInDoubt = false;

@@ -27,16 +27,16 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     private static final String MARKER = ".marker";
     private static final String DRAFT = ".draft";
 
-    /// A draft or marker. It names the extension, because a job may resume with another format.
-    private record Ticket(long number, String writer, String extension) {
+    /// The name of a draft or marker. It has the extension, because a job may resume with another format.
+    private record CommitName(long number, String writer, String extension) {
         private static final Pattern NAME = Pattern.compile("([0-9]{1,18})_([0-9a-f-]+)(\\.[a-z]+)\\.[a-z]+");
 
-        static Stream<Ticket> among(List<String> names, String kind) {
+        static Stream<CommitName> among(List<String> names, String kind) {
             return names.stream()
                     .filter(name -> name.endsWith(kind))
                     .map(NAME::matcher)
                     .filter(Matcher::matches)
-                    .map(name -> new Ticket(Long.parseLong(name.group(1)), name.group(2), name.group(3)));
+                    .map(name -> new CommitName(Long.parseLong(name.group(1)), name.group(2), name.group(3)));
         }
 
         Path in(Path folder, String kind) {
@@ -64,7 +64,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     /// The folder appears together with its marker, and cannot replace one that has a marker.
     private void create(Path lanes) throws IOException {
         Path fresh = Files.createDirectory(lanes.resolve(UUID.randomUUID() + DRAFT));
-        Path marker = Files.createFile(ticket(0).in(fresh, MARKER));
+        Path marker = Files.createFile(newName(0).in(fresh, MARKER));
         SinkFolder.sync(fresh);
         try {
             Files.move(fresh, own, StandardCopyOption.ATOMIC_MOVE);
@@ -78,8 +78,8 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
         SinkFolder.sync(lanes);
     }
 
-    private Ticket ticket(long number) {
-        return new Ticket(number, UUID.randomUUID().toString(), encoder.extension());
+    private CommitName newName(long number) {
+        return new CommitName(number, UUID.randomUUID().toString(), encoder.extension());
     }
 
     @Override
@@ -89,11 +89,11 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
 
     @Override
     public void publish(long number, Iterable<T> results) throws IOException {
-        Ticket last = settle();
+        CommitName last = settle();
         if (last.number >= number) {
             return;
         }
-        Ticket next = ticket(number);
+        CommitName next = newName(number);
         if (results.iterator().hasNext()) {
             write(next.in(own, DRAFT), results);
         }
@@ -116,10 +116,10 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     }
 
     /// Completes the last commit, deletes the drafts that can no longer be committed, and returns the marker.
-    private Ticket settle() throws IOException {
+    private CommitName settle() throws IOException {
         List<String> names = SinkFolder.names(own);
-        Ticket last = Ticket.among(names, MARKER)
-                .max(Comparator.comparingLong(Ticket::number))
+        CommitName last = CommitName.among(names, MARKER)
+                .max(Comparator.comparingLong(CommitName::number))
                 .orElseThrow(() -> new IOException(own + " has no marker; if it was deleted, delete this folder too"));
         if (Files.exists(last.in(own, DRAFT))) {
             SinkFolder.sync(own);
@@ -128,7 +128,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
                     folder.path().resolve(String.format(Locale.ROOT, "%s-%010d%s", lane, last.number, last.extension)));
             SinkFolder.sync(folder.path());
         }
-        for (Ticket draft : Ticket.among(names, DRAFT).toList()) {
+        for (CommitName draft : CommitName.among(names, DRAFT).toList()) {
             if (draft.number <= last.number && !draft.equals(last)) {
                 Files.deleteIfExists(draft.in(own, DRAFT));
             }

@@ -43,7 +43,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
     private final PathMatcher names;
     private final Source.Context<T> context;
     private final LongSupplier millis;
-    private final Inventory<T> inventory;
+    private final FileTracker<T> tracker;
 
     /// The partitions, with the time of their last backlog; the longest silent one is first.
     private final Map<Cursor<T>, Long> listed = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
         this.names = settings.names();
         this.context = context;
         this.millis = millis;
-        inventory = new Inventory<>(settings, format, context, millis.getAsLong());
+        tracker = new FileTracker<>(settings, format, context, millis.getAsLong());
         listing = Listing.of(settings.path(), names);
         if (!settings.follows() && !listing.exists()) {
             throw new StreamException(
@@ -79,7 +79,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
         // Sizes are taken before the listing: a copy that it does not show will have at least these bytes.
         Map<Cursor<T>, Long> sizes = new HashMap<>();
         for (Cursor<T> cursor : listed.keySet()) {
-            Optional<Sighting> seen = settings.follows() ? cursor.seen().again() : Optional.of(cursor.seen());
+            Optional<FileStat> seen = settings.follows() ? cursor.seen().again() : Optional.of(cursor.seen());
             seen.ifPresent(file -> sizes.put(cursor, file.size()));
         }
         boolean isDue = isScanDue();
@@ -90,7 +90,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
         boolean knowsCopies = isDue || !settings.follows() || listing.isCurrent();
         sizes.forEach((cursor, size) -> {
             cursor.expect(size);
-            if (knowsCopies && !inventory.isCopied(cursor)) {
+            if (knowsCopies && !tracker.isCopied(cursor)) {
                 cursor.allow(size);
             }
         });
@@ -108,27 +108,27 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     private boolean isScanDue() {
         if (!settings.follows()) {
-            return inventory.undecided().isPresent() || listed.keySet().stream().anyMatch(Cursor::isInDoubt);
+            return tracker.undecided().isPresent() || listed.keySet().stream().anyMatch(Cursor::isInDoubt);
         }
         int files = listing.files().size();
         return files <= SMALL_FOLDER || millis.getAsLong() - scannedAt >= files / FILES_PER_MILLI;
     }
 
     private void takeListing() throws IOException {
-        inventory.update(listing, listed::containsKey, millis.getAsLong()).stream()
+        tracker.update(listing, listed::containsKey, millis.getAsLong()).stream()
                 .filter(cursor -> cursor.mark().isListed())
                 .forEach(waiting::add);
-        listed.keySet().removeIf(cursor -> !inventory.has(cursor));
-        waiting.removeIf(cursor -> !inventory.has(cursor));
-        inventory.cursors().stream()
+        listed.keySet().removeIf(cursor -> !tracker.has(cursor));
+        waiting.removeIf(cursor -> !tracker.has(cursor));
+        tracker.cursors().stream()
                 .filter(cursor -> cursor.hasBacklog() && !listed.containsKey(cursor))
                 .forEach(waiting::add);
         emptyBefore = empty;
-        empty = inventory
+        empty = tracker
                 .empty()
                 .filter(file -> settings.follows()
                         && context.owns(file.path().getFileName().toString().hashCode()))
-                .map(Sighting::name)
+                .map(FileStat::name)
                 .sorted()
                 .limit(SILENT_MAX)
                 .toList();
@@ -151,7 +151,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
             Cursor<T> cursor = waiting.removeFirst();
             listed.put(cursor, now);
             boolean getsSizeNextRound = settings.follows() && listing.files().size() <= SMALL_FOLDER;
-            if (!getsSizeNextRound && !inventory.isCopied(cursor)) {
+            if (!getsSizeNextRound && !tracker.isCopied(cursor)) {
                 cursor.allow(cursor.seen().size());
             }
         }
@@ -161,7 +161,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
         if (settings.follows() && !listing.exists()) {
             return Optional.of("there is no such file or folder");
         }
-        return waiting.isEmpty() ? inventory.undecided() : Optional.of(waiting.size() + " files wait for their turn");
+        return waiting.isEmpty() ? tracker.undecided() : Optional.of(waiting.size() + " files wait for their turn");
     }
 
     @Override
@@ -171,6 +171,6 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     @Override
     public byte[] position() {
-        return inventory.position(listed::containsKey);
+        return tracker.position(listed::containsKey);
     }
 }

@@ -19,15 +19,15 @@ import java.util.Optional;
 /// @param stamp of the folder, from before it was listed
 /// @param exists whether the source's path does
 /// @param files by their keys, so that a file with several links counts once
-record Listing(Path folder, long stamp, boolean exists, Map<Object, Sighting> files) {
+record Listing(Path folder, long stamp, boolean exists, Map<Object, FileStat> files) {
     static Listing of(Path path, PathMatcher names) throws IOException {
         boolean isFolder = Files.isDirectory(path);
         Path folder = isFolder ? path : Objects.requireNonNullElse(path.getParent(), Path.of(""));
         long stamp = stampOf(folder);
-        Map<Object, Sighting> files = new HashMap<>();
+        Map<Object, FileStat> files = new HashMap<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path entry : entries) {
-                Sighting.of(entry, isFolder && names.matches(entry.getFileName()))
+                FileStat.of(entry, isFolder && names.matches(entry.getFileName()))
                         .ifPresent(file -> files.merge(file.key(), file, (one, other) -> one.isWanted() ? one : other));
             }
         } catch (DirectoryIteratorException e) {
@@ -37,7 +37,7 @@ record Listing(Path folder, long stamp, boolean exists, Map<Object, Sighting> fi
                 throw e;
             }
         }
-        Optional<Sighting> single = isFolder ? Optional.empty() : Sighting.of(path, true);
+        Optional<FileStat> single = isFolder ? Optional.empty() : FileStat.of(path, true);
         single.ifPresent(file -> files.put(file.key(), file));
         return new Listing(folder, stamp, isFolder || single.isPresent(), files);
     }
@@ -48,6 +48,6 @@ record Listing(Path folder, long stamp, boolean exists, Map<Object, Sighting> fi
     }
 
     private static long stampOf(Path folder) throws IOException {
-        return Files.exists(folder) ? Sighting.stamp(Files.readAttributes(folder, BasicFileAttributes.class)) : 0;
+        return Files.exists(folder) ? FileStat.stamp(Files.readAttributes(folder, BasicFileAttributes.class)) : 0;
     }
 }

@@ -36,7 +36,7 @@ public final class Simulator implements AutoCloseable {
     private final List<Runnable> background = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Job job;
-    private SimulatedCrew crew;
+    private SimulatedWorkerGroup workerGroup;
     private Driver driver;
 
     public Simulator(Plan plan, long seed, Delivery delivery, StateStore.Factory state) {
@@ -65,8 +65,8 @@ public final class Simulator implements AutoCloseable {
     }
 
     private void startDriver() {
-        crew = new SimulatedCrew(job, random, background::add);
-        driver = new Driver(job, crew, new Driver.Surroundings(() -> now, random, background::add, _ -> {}));
+        workerGroup = new SimulatedWorkerGroup(job, random, background::add);
+        driver = new Driver(job, workerGroup, new Driver.Environment(() -> now, random, background::add, _ -> {}));
     }
 
     public MemorySource input(String name) {
@@ -122,13 +122,13 @@ public final class Simulator implements AutoCloseable {
 
     public void loseWorker() {
         stepWhile(() -> random.nextInt(STEPS_BEFORE_LOSS) > 0);
-        crew.lose();
-        stepWhile(crew::isAboutToLose);
+        workerGroup.lose();
+        stepWhile(workerGroup::isAboutToLose);
     }
 
     public void loseDriver() {
         stepWhile(() -> random.nextInt(STEPS_BEFORE_LOSS) > 0);
-        crew.halt();
+        workerGroup.halt();
         startDriver();
     }
 
@@ -136,7 +136,7 @@ public final class Simulator implements AutoCloseable {
         run();
         driver.order(DriverOrder.CANCEL);
         stepWhile(() -> true);
-        crew.halt();
+        workerGroup.halt();
         try {
             Job next = job(changed, dropped);
             new Resumption(next).preview().refuseMisfits();
@@ -148,7 +148,7 @@ public final class Simulator implements AutoCloseable {
 
     @Override
     public void close() {
-        crew.halt();
+        workerGroup.halt();
         store.close();
     }
 }

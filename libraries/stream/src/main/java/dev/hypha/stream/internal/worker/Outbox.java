@@ -19,44 +19,44 @@ import java.util.stream.IntStream;
 /// a slow sink does not delay checkpoints. When too many wait, the job stops reading.
 final class Outbox implements Operator, Closeable {
     private static final long BYTES_MAX = 48 << 20;
-    private static final int PARCELS_MAX = 64;
+    private static final int BATCHES_MAX = 64;
 
     private final Step step;
-    private final Seat seat;
+    private final WorkerContext context;
     private final Codec codec;
     private final String lane;
     private final Publisher publisher;
-    private final Set<Parcel> restored = new HashSet<>();
+    private final Set<SinkBatch> restored = new HashSet<>();
     private final ByteWriter block = new ByteWriter();
     private final List<byte[]> blocks = new ArrayList<>();
-    private List<Parcel> sealed = List.of();
+    private List<SinkBatch> sealed = List.of();
     private long sealedBytes;
     private long openBytes;
     private long count;
 
-    Outbox(Step step, Step.Write write, Seat seat) {
+    Outbox(Step step, Step.Write write, WorkerContext context) {
         this.step = step;
-        this.seat = seat;
+        this.context = context;
         this.codec = write.codec();
-        this.lane = lane(seat.launch().point().history().id(), seat.worker());
-        List<String> unverified = seat.launch().point().unverified().entrySet().stream()
-                .flatMap(history -> IntStream.range(0, Math.max(seat.workers(), history.getValue()))
+        this.lane = lane(context.launch().point().history().id(), context.worker());
+        List<String> unverified = context.launch().point().unverified().entrySet().stream()
+                .flatMap(history -> IntStream.range(0, Math.max(context.workers(), history.getValue()))
                         .mapToObj(worker -> lane(history.getKey(), worker)))
                 .filter(this::owns)
                 .toList();
-        this.publisher = new Publisher(step, seat, lane, unverified);
-        if (seat.restores(step)) {
-            seat.base()
+        this.publisher = new Publisher(step, context, lane, unverified);
+        if (context.restores(step)) {
+            context.base()
                     .unpublished()
                     .filter(each -> each.output().equals(step.label()) && owns(each.lane()))
                     .forEach(each -> {
-                        Parcel parcel = new Parcel(
+                        SinkBatch batch = new SinkBatch(
                                 each.lane(),
                                 each.number(),
                                 each.count(),
-                                each.chunks().stream().map(seat::read).toList());
-                        restored.add(parcel);
-                        publisher.add(parcel);
+                                each.chunks().stream().map(context::read).toList());
+                        restored.add(batch);
+                        publisher.add(batch);
                     });
         }
     }
@@ -66,7 +66,7 @@ final class Outbox implements Operator, Closeable {
     }
 
     private boolean owns(String other) {
-        return Integer.parseInt(other.substring(other.lastIndexOf('.') + 1)) % seat.workers() == seat.worker();
+        return Integer.parseInt(other.substring(other.lastIndexOf('.') + 1)) % context.workers() == context.worker();
     }
 
     @Override
@@ -83,43 +83,43 @@ final class Outbox implements Operator, Closeable {
     }
 
     boolean isFull() {
-        return sealedBytes + openBytes >= BYTES_MAX || sealed.size() >= PARCELS_MAX;
+        return sealedBytes + openBytes >= BYTES_MAX || sealed.size() >= BATCHES_MAX;
     }
 
     boolean wantsCheckpoint() {
-        return seat.job().isExactlyOnce() && openBytes >= BYTES_MAX / 2;
+        return context.job().isExactlyOnce() && openBytes >= BYTES_MAX / 2;
     }
 
     /// Ends a round, and lets the sink publish what it may.
     Report.OfOutput end(Round round) {
-        boolean isExact = seat.job().isExactlyOnce();
+        boolean isExact = context.job().isExactlyOnce();
         if (count > 0
                 && (round.checkpoint() > 0 || (!isExact && publisher.waiting().size() < 2))) {
             blocks.add(block.take());
-            publisher.add(new Parcel(lane, isExact ? round.checkpoint() : 0, count, blocks));
+            publisher.add(new SinkBatch(lane, isExact ? round.checkpoint() : 0, count, blocks));
             blocks.clear();
             openBytes = 0;
             count = 0;
         }
         publisher.proceed(round);
         sealed = publisher.waiting();
-        sealedBytes = sealed.stream().mapToLong(parcel -> parcel.bytes).sum();
+        sealedBytes = sealed.stream().mapToLong(batch -> batch.bytes).sum();
         restored.retainAll(sealed);
         Report.Flow flow = publisher.isVerifying()
                 ? Report.Flow.VERIFYING
                 : !restored.isEmpty() ? Report.Flow.REPLAYING : isFull() ? Report.Flow.FULL : Report.Flow.OPEN;
         return new Report.OfOutput(
                 step.index(),
-                count + sealed.stream().mapToLong(parcel -> parcel.count).sum(),
+                count + sealed.stream().mapToLong(batch -> batch.count).sum(),
                 flow,
                 publisher.trouble(round.now()));
     }
 
     /// Captures the waiting results. The function stores them, on any thread.
     Function<ChunkWriter, List<Checkpoint.Unpublished>> capture() {
-        List<Parcel> parcels = sealed;
-        return chunks -> parcels.stream()
-                .map(parcel -> parcel.store(step.label(), chunks))
+        List<SinkBatch> batches = sealed;
+        return chunks -> batches.stream()
+                .map(batch -> batch.store(step.label(), chunks))
                 .toList();
     }
 

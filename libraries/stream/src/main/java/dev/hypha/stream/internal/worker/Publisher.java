@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands the parcels of one output to its sink, in order and in the background. After an [IOException] it tries again
+/// Hands the batches of one output to its sink, in order and in the background. After an [IOException] it tries again
 /// with a new writer. The worker's thread calls it; only one background task at a time uses the writers.
 final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
@@ -29,10 +29,10 @@ final class Publisher {
 
     private final Step step;
     private final Step.Write write;
-    private final Seat seat;
+    private final WorkerContext context;
     private final String ownLane;
     private final Queue<String> unverified;
-    private final Queue<Parcel> parcels = new ConcurrentLinkedQueue<>();
+    private final Queue<SinkBatch> batches = new ConcurrentLinkedQueue<>();
     private final Map<String, TransactionalSink.Transactions<Object>> transactions = new HashMap<>();
     private Sink.@Nullable Writer<Object> writer;
     private long pause = PAUSE_MIN;
@@ -45,25 +45,25 @@ final class Publisher {
     private volatile long calledAt;
     private volatile long retryAt = Long.MIN_VALUE;
     private volatile String trouble = "";
-    private volatile @Nullable Breakdown failure;
+    private volatile @Nullable ExecutionFailure failure;
 
     /// Creates a publisher.
     ///
     /// @param unverified lanes that must have published nothing after the restored checkpoint
-    Publisher(Step step, Seat seat, String ownLane, List<String> unverified) {
+    Publisher(Step step, WorkerContext context, String ownLane, List<String> unverified) {
         this.step = step;
         this.write = (Step.Write) step.work();
-        this.seat = seat;
+        this.context = context;
         this.ownLane = ownLane;
         this.unverified = new ConcurrentLinkedQueue<>(unverified);
     }
 
-    void add(Parcel parcel) {
-        parcels.add(parcel);
+    void add(SinkBatch batch) {
+        batches.add(batch);
     }
 
-    List<Parcel> waiting() {
-        return List.copyOf(parcels);
+    List<SinkBatch> waiting() {
+        return List.copyOf(batches);
     }
 
     boolean isVerifying() {
@@ -77,7 +77,7 @@ final class Publisher {
     }
 
     synchronized void proceed(Round round) {
-        Breakdown failed = failure;
+        ExecutionFailure failed = failure;
         if (failed != null) {
             throw failed;
         }
@@ -86,12 +86,12 @@ final class Publisher {
         if (!isBusy && now >= retryAt && (!hasOpened || isDue())) {
             isBusy = true;
             calledAt = now;
-            seat.background().execute(this::run);
+            context.background().execute(this::run);
         }
     }
 
     private boolean isDue() {
-        Parcel next = parcels.peek();
+        SinkBatch next = batches.peek();
         return next != null && next.number <= committed;
     }
 
@@ -100,8 +100,8 @@ final class Publisher {
             open();
             while (isDue() && !isClosed) {
                 calledAt = now;
-                publish(parcels.element());
-                parcels.remove();
+                publish(batches.element());
+                batches.remove();
                 trouble = "";
             }
             trouble = "";
@@ -112,7 +112,7 @@ final class Publisher {
             pause = Math.min(PAUSE_MAX, 2 * pause);
             closeWriters();
         } catch (RuntimeException | Error e) {
-            failure = isClosed ? null : Breakdown.of("the sink of the " + step.label(), e);
+            failure = isClosed ? null : ExecutionFailure.of("the sink of the " + step.label(), e);
         } finally {
             finish();
         }
@@ -122,13 +122,13 @@ final class Publisher {
     private void open() throws IOException, InterruptedException {
         for (; isVerifying(); unverified.remove()) {
             long published = transactions(unverified.element()).published();
-            if (published > seat.base().number()) {
-                throw new Breakdown(
-                        Breakdown.Cause.OVERTAKEN,
+            if (published > context.base().number()) {
+                throw new ExecutionFailure(
+                        ExecutionFailure.Cause.OVERTAKEN,
                         "the sink of the " + step.label() + " already has the results of checkpoint " + published);
             }
         }
-        if (seat.job().isExactlyOnce()) {
+        if (context.job().isExactlyOnce()) {
             transactions(ownLane);
         } else {
             writer();
@@ -136,22 +136,22 @@ final class Publisher {
         hasOpened = true;
     }
 
-    private void publish(Parcel parcel) throws IOException, InterruptedException {
-        Iterable<Object> results = parcel.results(write.codec(), seat);
-        if (parcel.number > 0 && seat.job().plan().sink(step) instanceof TransactionalSink) {
-            transactions(parcel.lane).publish(parcel.number, results);
+    private void publish(SinkBatch batch) throws IOException, InterruptedException {
+        Iterable<Object> results = batch.results(write.codec(), context);
+        if (batch.number > 0 && context.job().plan().sink(step) instanceof TransactionalSink) {
+            transactions(batch.lane).publish(batch.number, results);
         } else {
             writer().write(results);
         }
     }
 
-    private Sink.Context<Object> context(String lane) {
-        return new Sink.Context<>(lane, Erasure.of(write.type()), seat.job().runtime());
+    private Sink.Context<Object> sinkContext(String lane) {
+        return new Sink.Context<>(lane, Erasure.of(write.type()), context.job().runtime());
     }
 
     private Sink.Writer<Object> writer() throws IOException {
         if (writer == null) {
-            writer = seat.job().plan().sink(step).open(context(ownLane));
+            writer = context.job().plan().sink(step).open(sinkContext(ownLane));
         }
         return writer;
     }
@@ -159,7 +159,7 @@ final class Publisher {
     private TransactionalSink.Transactions<Object> transactions(String lane) throws IOException {
         TransactionalSink.Transactions<Object> open = transactions.get(lane);
         if (open == null) {
-            open = ((TransactionalSink<Object>) seat.job().plan().sink(step)).openTransactions(context(lane));
+            open = ((TransactionalSink<Object>) context.job().plan().sink(step)).openTransactions(sinkContext(lane));
             transactions.put(lane, open);
         }
         return open;

@@ -35,33 +35,33 @@ public final class Worker implements AutoCloseable {
     /// Reading also ends at this much mail, because its receivers need time too.
     private static final long MAIL_BYTES_MAX = 1 << 20;
 
-    private final Seat seat;
+    private final WorkerContext context;
     private final LoggedState state;
-    private final Shift shift;
-    private final List<Station> stations = new ArrayList<>();
-    private final List<Station> stages = new ArrayList<>();
-    private final List<Intake> intakes = new ArrayList<>();
+    private final RoundState roundState;
+    private final List<StepRunner> runners = new ArrayList<>();
+    private final List<StepRunner> stages = new ArrayList<>();
+    private final List<InputReader> inputs = new ArrayList<>();
     private @Nullable FutureTask<Checkpoint.Share> storing;
     private boolean isUnfinished;
     private long begun;
 
-    private Worker(Seat seat) throws IOException {
-        this.seat = seat;
-        this.state = new LoggedState(seat.job().state().open());
-        this.shift = new Shift(seat, state);
+    private Worker(WorkerContext context) throws IOException {
+        this.context = context;
+        this.state = new LoggedState(context.job().state().open());
+        this.roundState = new RoundState(context, state);
     }
 
     /// Restores a worker.
-    public static Worker open(Seat seat) throws IOException {
-        if (seat.job().plan().fingerprint() != seat.launch().program()) {
+    public static Worker open(WorkerContext context) throws IOException {
+        if (context.job().plan().fingerprint() != context.launch().program()) {
             throw Plan.mistake(
-                    "worker " + seat.worker()
+                    "worker " + context.worker()
                             + " has another version of the program than the driver; deploy the same one on all nodes, and resume the job");
         }
-        Worker worker = new Worker(seat);
+        Worker worker = new Worker(context);
         try {
             worker.restoreState();
-            seat.job().plan().steps().forEach(worker::addStation);
+            context.job().plan().steps().forEach(worker::addRunner);
             worker.openInputs();
             return worker;
         } catch (RuntimeException | Error e) {
@@ -71,35 +71,35 @@ public final class Worker implements AutoCloseable {
     }
 
     private void restoreState() {
-        Set<Integer> kept = seat.job().plan().steps().stream()
-                .filter(step -> step.work() instanceof Step.Keep && seat.restores(step))
+        Set<Integer> kept = context.job().plan().steps().stream()
+                .filter(step -> step.work() instanceof Step.Keep && context.restores(step))
                 .map(Step::stateId)
                 .collect(Collectors.toSet());
-        List<Checkpoint.Share> shares = seat.base().shares();
-        for (Checkpoint.Share share : shares.size() == seat.workers() ? List.of(shares.get(seat.worker())) : shares) {
+        List<Checkpoint.Share> shares = context.base().shares();
+        for (Checkpoint.Share share : shares.size() == context.workers() ? List.of(shares.get(context.worker())) : shares) {
             for (Checkpoint.Chunk chunk : share.state()) {
                 state.restore(
-                        seat.read(chunk),
-                        key -> Partitions.owner(Partitions.ofStored(key), seat.workers()) == seat.worker()
+                        context.read(chunk),
+                        key -> Partitions.owner(Partitions.ofStored(key), context.workers()) == context.worker()
                                 && kept.contains(new ByteReader(key).fixed()));
             }
         }
     }
 
-    private void addStation(Step step) {
-        Station station = new Station(step, shift);
-        stations.add(station);
-        step.inputs().forEach(input -> stations.get(input).connect(station));
+    private void addRunner(Step step) {
+        StepRunner runner = new StepRunner(step, roundState);
+        runners.add(runner);
+        step.inputs().forEach(input -> runners.get(input).connect(runner));
         switch (step.work()) {
             case Step.Read _, Step.Aside _ -> {}
             case Step.Transform transform ->
-                station.operate(transform.operator().apply(station));
+                runner.operate(transform.operator().apply(runner));
             case Step.Keep keep -> {
-                station.operate(keep.blueprint().create(station));
-                stages.add(station);
-                if (seat.restores(step)) {
-                    station.keyed()
-                            .advance(seat.base()
+                runner.operate(keep.blueprint().create(runner));
+                stages.add(runner);
+                if (context.restores(step)) {
+                    runner.keyed()
+                            .advance(context.base()
                                     .shares()
                                     .getFirst()
                                     .eventTimes()
@@ -107,28 +107,28 @@ public final class Worker implements AutoCloseable {
                 }
             }
             case Step.Write write -> {
-                shift.outboxes.add(new Outbox(step, write, seat));
-                station.operate(shift.outboxes.getLast());
+                roundState.outboxes.add(new Outbox(step, write, context));
+                runner.operate(roundState.outboxes.getLast());
             }
         }
     }
 
     private void openInputs() {
         Map<String, List<byte[]>> positions = new HashMap<>();
-        seat.base().shares().stream()
+        context.base().shares().stream()
                 .flatMap(share -> share.positions().stream())
                 .forEach(chunk -> {
-                    for (ByteReader in = new ByteReader(seat.read(chunk)); in.hasMore(); ) {
+                    for (ByteReader in = new ByteReader(context.read(chunk)); in.hasMore(); ) {
                         positions
                                 .computeIfAbsent(in.text(), _ -> new ArrayList<>())
                                 .add(in.block());
                     }
                 });
-        positions.keySet().retainAll(seat.launch().point().kept());
-        for (InputRules rules : seat.job().plan().inputs()) {
-            Station station = stations.get(rules.step().index());
-            station.perform(() ->
-                    intakes.add(new Intake(rules, station, shift, positions.getOrDefault(station.label(), List.of()))));
+        positions.keySet().retainAll(context.launch().point().kept());
+        for (InputRules rules : context.job().plan().inputs()) {
+            StepRunner runner = runners.get(rules.step().index());
+            runner.perform(() ->
+                    inputs.add(new InputReader(rules, runner, roundState, positions.getOrDefault(runner.label(), List.of()))));
         }
     }
 
@@ -139,31 +139,31 @@ public final class Worker implements AutoCloseable {
 
     /// Begins a round, and reads until its time is over or the inputs have no more.
     public void read(Round round) {
-        begun = shift.nanos();
-        shift.round = round;
+        begun = roundState.nanos();
+        roundState.round = round;
         isUnfinished = !round.pace().fires();
         if (round.pace().readMillis() > 0) {
-            shift.allow(round.pace().readMillis());
-            intakes.forEach(Intake::begin);
+            roundState.allow(round.pace().readMillis());
+            inputs.forEach(InputReader::begin);
             boolean hasMore;
             do {
                 hasMore = false;
-                for (Intake intake : intakes) {
-                    hasMore |= intake.readMore();
+                for (InputReader input : inputs) {
+                    hasMore |= input.readMore();
                 }
             } while (hasMore
-                    && shift.hasRoom()
-                    && stages.stream().mapToLong(Station::mailBytes).sum() < MAIL_BYTES_MAX);
+                    && roundState.hasRoom()
+                    && stages.stream().mapToLong(StepRunner::mailBytes).sum() < MAIL_BYTES_MAX);
         }
     }
 
     /// The mail of a stage for each worker, including this one.
     public List<byte[]> send(int stage) {
-        Station station = stages.get(stage);
-        station.perform(
-                () -> station.keyed().flush(shift.round.checkpoint() > 0 ? Long.MAX_VALUE : shift.round.eventTime()));
-        return IntStream.range(0, seat.workers())
-                .mapToObj(worker -> station.takeMail(worker, isUnfinished))
+        StepRunner runner = stages.get(stage);
+        runner.perform(
+                () -> runner.keyed().flush(roundState.round.checkpoint() > 0 ? Long.MAX_VALUE : roundState.round.eventTime()));
+        return IntStream.range(0, context.workers())
+                .mapToObj(worker -> runner.takeMail(worker, isUnfinished))
                 .toList();
     }
 
@@ -174,13 +174,13 @@ public final class Worker implements AutoCloseable {
         for (ByteReader in : readers) {
             isUnfinished |= in.flag();
         }
-        Station station = stages.get(stage);
-        station.perform(() -> {
-            station.keyed().receive(readers);
+        StepRunner runner = stages.get(stage);
+        runner.perform(() -> {
+            runner.keyed().receive(readers);
             if (!isUnfinished) {
-                station.keyed().advance(shift.round.eventTime());
-                shift.allow(FIRE_MILLIS);
-                isUnfinished = !station.keyed().fire();
+                runner.keyed().advance(roundState.round.eventTime());
+                roundState.allow(FIRE_MILLIS);
+                isUnfinished = !runner.keyed().fire();
             }
         });
     }
@@ -188,36 +188,36 @@ public final class Worker implements AutoCloseable {
     /// Ends a round.
     public Report end() {
         List<Report.OfOutput> outputs =
-                shift.outboxes.stream().map(outbox -> outbox.end(shift.round)).toList();
-        if (shift.round.checkpoint() > 0) {
-            storing = new FutureTask<>(capture(shift.round.checkpoint()));
-            seat.background().execute(storing);
+                roundState.outboxes.stream().map(outbox -> outbox.end(roundState.round)).toList();
+        if (roundState.round.checkpoint() > 0) {
+            storing = new FutureTask<>(capture(roundState.round.checkpoint()));
+            context.background().execute(storing);
         }
         return new Report(
-                stations.stream().map(Station::report).toList(),
-                intakes.stream().map(Intake::report).toList(),
+                runners.stream().map(StepRunner::report).toList(),
+                inputs.stream().map(InputReader::report).toList(),
                 outputs,
                 isUnfinished,
-                state.wantsCheckpoint() || shift.outboxes.stream().anyMatch(Outbox::wantsCheckpoint),
+                state.wantsCheckpoint() || roundState.outboxes.stream().anyMatch(Outbox::wantsCheckpoint),
                 stored(),
-                shift.nanos() - begun);
+                roundState.nanos() - begun);
     }
 
     private Callable<Checkpoint.Share> capture(long number) {
         var entries = state.capture();
-        var results = shift.outboxes.stream().map(Outbox::capture).toList();
-        List<byte[]> positions = intakes.stream()
-                .map(intake -> new ByteWriter()
-                        .text(intake.label())
-                        .block(intake.position())
+        var results = roundState.outboxes.stream().map(Outbox::capture).toList();
+        List<byte[]> positions = inputs.stream()
+                .map(input -> new ByteWriter()
+                        .text(input.label())
+                        .block(input.position())
                         .take())
                 .toList();
         Map<String, Long> eventTimes = stages.stream()
-                .collect(Collectors.toMap(Station::label, stage -> stage.keyed().eventTime()));
+                .collect(Collectors.toMap(StepRunner::label, stage -> stage.keyed().eventTime()));
         ChunkWriter chunks = new ChunkWriter(
-                Archive.ofJob(seat.job().store().orElseThrow(), seat.job().name()),
+                Archive.ofJob(context.job().store().orElseThrow(), context.job().name()),
                 number,
-                seat.launch().id() + "-" + seat.worker());
+                context.launch().id() + "-" + context.worker());
         return () -> new Checkpoint.Share(
                 entries.apply(chunks),
                 chunks.finish(positions),
@@ -230,7 +230,7 @@ public final class Worker implements AutoCloseable {
         if (task == null || !task.isDone()) {
             return Optional.empty();
         } else if (task.state() == Future.State.FAILED) {
-            throw Breakdown.of("the checkpoint of worker " + seat.worker(), task.exceptionNow());
+            throw ExecutionFailure.of("the checkpoint of worker " + context.worker(), task.exceptionNow());
         }
         storing = null;
         return Optional.of(task.resultNow());
@@ -239,12 +239,12 @@ public final class Worker implements AutoCloseable {
     @Override
     public void close() {
         state.close();
-        shift.outboxes.forEach(Outbox::close);
-        for (Intake intake : intakes) {
+        roundState.outboxes.forEach(Outbox::close);
+        for (InputReader input : inputs) {
             try {
-                intake.close();
+                input.close();
             } catch (IOException | RuntimeException e) {
-                LOG.warn("the {} cannot be closed: {}", intake.label(), e.toString());
+                LOG.warn("the {} cannot be closed: {}", input.label(), e.toString());
             }
         }
     }

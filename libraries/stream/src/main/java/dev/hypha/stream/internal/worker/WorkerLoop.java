@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /// Runs a [Worker] on the current thread, until it is interrupted.
 public final class WorkerLoop {
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     /// A worker's connections.
     public interface Links {
@@ -30,7 +30,7 @@ public final class WorkerLoop {
     public record Finished(int worker, Report report) implements Reply {}
 
     /// The worker has ended.
-    public record Failed(Breakdown.Cause why, String message) implements Reply {}
+    public record Failed(ExecutionFailure.Cause why, String message) implements Reply {}
 
     private WorkerLoop() {}
 
@@ -41,7 +41,7 @@ public final class WorkerLoop {
                 .daemon()
                 .name(Thread.currentThread().getName() + "-io-", 0)
                 .factory());
-        try (Worker worker = Worker.open(new Seat(job.get(), launch, number, workers, background, System::nanoTime))) {
+        try (Worker worker = Worker.open(new WorkerContext(job.get(), launch, number, workers, background, System::nanoTime))) {
             while (true) {
                 worker.read(links.nextRound());
                 for (int stage = 0; stage < worker.stages(); stage++) {
@@ -50,11 +50,11 @@ public final class WorkerLoop {
                 links.reply(new Finished(number, worker.end()));
             }
         } catch (IOException | RuntimeException | Error e) {
-            Breakdown breakdown = Breakdown.of("worker " + number, e);
-            links.reply(new Failed(breakdown.why(), breakdown.getMessage()));
+            ExecutionFailure failure = ExecutionFailure.of("worker " + number, e);
+            links.reply(new Failed(failure.why(), failure.getMessage()));
         } finally {
             background.shutdownNow();
-            var _ = background.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = background.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }

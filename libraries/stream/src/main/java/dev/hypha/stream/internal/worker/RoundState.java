@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// What all steps of a worker share during a round: its order, its deadline, and the account of their time.
-final class Shift {
-    final Seat seat;
+final class RoundState {
+    final WorkerContext context;
     final StateStore store;
     final List<Outbox> outboxes = new ArrayList<>();
     Round round = new Round(0, 0, Long.MIN_VALUE, Long.MIN_VALUE, new Round.Pace(0, false, false), 0, 0);
@@ -20,13 +20,13 @@ final class Shift {
 
     private long deadline;
 
-    Shift(Seat seat, StateStore store) {
-        this.seat = seat;
+    RoundState(WorkerContext context, StateStore store) {
+        this.context = context;
         this.store = store;
     }
 
     long nanos() {
-        return seat.nanos().getAsLong();
+        return context.nanos().getAsLong();
     }
 
     void allow(int millis) {

@@ -15,23 +15,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The folder of one worker. A lock shows that it is in use, so the next worker deletes what a killed process has left.
-final class Scratch implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
+final class StateFolder implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(StateFolder.class);
     private static final String PREFIX = "hypha-stream-state-";
     private static final String LOCK = "in-use";
 
     /// Closing any channel of a file releases this process's lock on it, so its own folders must not be probed.
     private static final String OWN = PREFIX + UUID.randomUUID() + "-";
 
-    final Path folder;
+    final Path path;
     private final FileChannel lock;
 
-    Scratch(Path parent) throws IOException {
+    StateFolder(Path parent) throws IOException {
         try (DirectoryStream<Path> others = Files.newDirectoryStream(Files.createDirectories(parent), PREFIX + "*")) {
-            others.forEach(Scratch::deleteIfAbandoned);
+            others.forEach(StateFolder::deleteIfAbandoned);
         }
-        folder = Files.createTempDirectory(parent, OWN);
-        lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        path = Files.createTempDirectory(parent, OWN);
+        lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         lock.lock();
         lock.write(ByteBuffer.allocate(1)); // an empty file is not locked yet
     }
@@ -48,8 +48,8 @@ final class Scratch implements Closeable {
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path path) throws IOException {
+        try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.toList().reversed()) {
                 Files.deleteIfExists(file);
             }
@@ -60,9 +60,9 @@ final class Scratch implements Closeable {
     public void close() {
         try {
             lock.close();
-            delete(folder);
+            delete(path);
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("the state in {} cannot be deleted: {}", folder, e.toString());
+            LOG.warn("the state in {} cannot be deleted: {}", path, e.toString());
         }
     }
 }

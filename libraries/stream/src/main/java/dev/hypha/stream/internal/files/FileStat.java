@@ -15,18 +15,18 @@ import java.util.Optional;
 /// @param key the inode, or the path where there is none. It only links one listing to the next
 /// @param stamp changes with the file's times
 /// @param isWanted whether its name is one that the source reads
-record Sighting(Path path, Object key, long size, long stamp, boolean isWanted) {
+record FileStat(Path path, Object key, long size, long stamp, boolean isWanted) {
     /// Clocks of file systems are coarse: a file that has changed this recently may change again with the same
     /// time.
     private static final long TICK_MILLIS = 50;
 
     /// Looks at a path, and returns nothing unless it is a regular file.
-    static Optional<Sighting> of(Path path, boolean isWanted) throws IOException {
+    static Optional<FileStat> of(Path path, boolean isWanted) throws IOException {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
             Object key = Objects.requireNonNullElse(file.fileKey(), path);
             return file.isRegularFile()
-                    ? Optional.of(new Sighting(path, key, file.size(), stamp(file), isWanted))
+                    ? Optional.of(new FileStat(path, key, file.size(), stamp(file), isWanted))
                     : Optional.empty();
         } catch (FileSystemException e) {
             if (isWanted && !(e instanceof NoSuchFileException)) {
@@ -44,7 +44,7 @@ record Sighting(Path path, Object key, long size, long stamp, boolean isWanted) 
     }
 
     /// The same file now, if it still has this name.
-    Optional<Sighting> again() throws IOException {
+    Optional<FileStat> again() throws IOException {
         return of(path, isWanted).filter(now -> now.key.equals(key));
     }
 

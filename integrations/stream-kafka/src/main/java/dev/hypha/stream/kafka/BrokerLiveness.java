@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Decides whether the brokers have answered so recently that a lack of records means silence. Times are those of
 /// [System#nanoTime]. Thread safe.
-final class Contact {
+final class BrokerLiveness {
     private static final long FRESH_MILLIS_MIN = 500;
     private static final long FRESH_MILLIS_MAX = 2000;
     private static final long GRACE_MILLIS_MAX = 30_000;
@@ -16,7 +16,7 @@ final class Contact {
     private long askedAt;
     private long graceEnd;
 
-    Contact(Duration silence, long now) {
+    BrokerLiveness(Duration silence, long now) {
         freshNanos =
                 TimeUnit.MILLISECONDS.toNanos(Math.clamp(silence.toMillis() / 2, FRESH_MILLIS_MIN, FRESH_MILLIS_MAX));
         graceNanosMax = TimeUnit.MILLISECONDS.toNanos(Math.min(silence.toMillis(), GRACE_MILLIS_MAX));

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Why an execution has ended.
-public final class Breakdown extends RuntimeException {
+public final class ExecutionFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
-    private static final Logger LOG = LoggerFactory.getLogger(Breakdown.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ExecutionFailure.class);
 
     /// What the driver must do about it.
     public enum Cause {
@@ -30,7 +30,7 @@ public final class Breakdown extends RuntimeException {
 
     private final Cause why;
 
-    public Breakdown(Cause why, String message) {
+    public ExecutionFailure(Cause why, String message) {
         super(JobJournal.cut(message), null, false, false);
         this.why = why;
     }
@@ -38,23 +38,23 @@ public final class Breakdown extends RuntimeException {
     /// Classifies a failure.
     ///
     /// @param where the step or worker that has failed
-    public static Breakdown of(String where, Throwable failure) {
+    public static ExecutionFailure of(String where, Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         return switch (failure) {
-            case Breakdown known -> known;
-            case StreamException _ -> new Breakdown(Cause.FATAL, message);
+            case ExecutionFailure known -> known;
+            case StreamException _ -> new ExecutionFailure(Cause.FATAL, message);
             case CheckpointException e
-            when e.kind() == CheckpointException.Kind.CORRUPT -> new Breakdown(Cause.DAMAGED, message);
-            case CheckpointException e -> new Breakdown(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
+            when e.kind() == CheckpointException.Kind.CORRUPT -> new ExecutionFailure(Cause.DAMAGED, message);
+            case CheckpointException e -> new ExecutionFailure(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
             case IOException _, UncheckedIOException _, ChannelException _ ->
-                new Breakdown(Cause.LOST, where + ": " + failure);
+                new ExecutionFailure(Cause.LOST, where + ": " + failure);
             case OutOfMemoryError _ ->
-                new Breakdown(
+                new ExecutionFailure(
                         Cause.FATAL,
                         where + " ran out of memory; use more workers, a larger heap, or the state type rocksdb");
             default -> {
                 LOG.error("{} has failed", where, failure);
-                yield new Breakdown(Cause.FATAL, where + " threw " + failure + origin(failure));
+                yield new ExecutionFailure(Cause.FATAL, where + " threw " + failure + origin(failure));
             }
         };
     }

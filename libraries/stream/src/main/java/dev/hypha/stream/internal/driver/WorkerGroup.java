@@ -6,8 +6,8 @@ import dev.hypha.stream.internal.worker.Round;
 import java.util.List;
 import java.util.Optional;
 
-/// The workers of a job. No method waits for long. Each may throw a `Breakdown`.
-public interface Crew {
+/// The workers of a job. No method waits for long. Each may throw a `ExecutionFailure`.
+public interface WorkerGroup {
     /// Starts workers.
     ///
     /// @return why there are none yet; empty if they were started

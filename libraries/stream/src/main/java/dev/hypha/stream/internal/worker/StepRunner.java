@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the operator of one step to those of the following steps, and counts its work.
-final class Station implements StepContext {
+final class StepRunner implements StepContext {
     final Step step;
-    private final Shift shift;
+    private final RoundState roundState;
     private final int stateId;
-    private final List<Station> following = new ArrayList<>();
+    private final List<StepRunner> following = new ArrayList<>();
     private final Batch emitted = new Batch();
     private final ByteWriter[] mail;
     private Operator operator = this::forward;
-    private @Nullable Station aside;
+    private @Nullable StepRunner aside;
     private long in;
     private long out;
     private long setAside;
@@ -40,12 +40,12 @@ final class Station implements StepContext {
         void run() throws IOException;
     }
 
-    Station(Step step, Shift shift) {
+    StepRunner(Step step, RoundState roundState) {
         this.step = step;
-        this.shift = shift;
+        this.roundState = roundState;
         this.stateId = step.stateId();
         this.mail = Stream.generate(() -> new ByteWriter().flag(false))
-                .limit(shift.seat.workers())
+                .limit(roundState.context.workers())
                 .toArray(ByteWriter[]::new);
     }
 
@@ -57,7 +57,7 @@ final class Station implements StepContext {
         return (KeyedOperator) operator;
     }
 
-    void connect(Station next) {
+    void connect(StepRunner next) {
         if (next.step.work() instanceof Step.Aside) {
             aside = next;
         } else {
@@ -67,16 +67,16 @@ final class Station implements StepContext {
 
     /// Runs work, and passes on all that it emits. Its time and its failures are attributed to this step.
     void perform(Work work) {
-        long before = shift.nanos() - shift.spentNanos;
+        long before = roundState.nanos() - roundState.spentNanos;
         try {
             work.run();
             flush();
         } catch (IOException | RuntimeException e) {
-            throw Breakdown.of(step.label(), e);
+            throw ExecutionFailure.of(step.label(), e);
         }
-        long own = shift.nanos() - shift.spentNanos - before;
+        long own = roundState.nanos() - roundState.spentNanos - before;
         nanos += own;
-        shift.spentNanos += own;
+        roundState.spentNanos += own;
     }
 
     private void flush() {
@@ -137,7 +137,7 @@ final class Station implements StepContext {
     @Override
     public void forward(Batch batch) {
         out += batch.size();
-        for (Station next : following) {
+        for (StepRunner next : following) {
             next.in += batch.size();
             next.perform(() -> next.operator.accept(batch));
         }
@@ -155,32 +155,32 @@ final class Station implements StepContext {
 
     @Override
     public void observe(long time) {
-        shift.observed = Math.max(shift.observed, time);
+        roundState.observed = Math.max(roundState.observed, time);
     }
 
     @Override
     public long now() {
-        return shift.round.now();
+        return roundState.round.now();
     }
 
     @Override
     public long round() {
-        return shift.round.number();
+        return roundState.round.number();
     }
 
     @Override
     public long latestEvent() {
-        return shift.round.latestEvent();
+        return roundState.round.latestEvent();
     }
 
     @Override
     public boolean hasRoom() {
-        return shift.hasRoom();
+        return roundState.hasRoom();
     }
 
     @Override
     public StateStore store() {
-        return shift.store;
+        return roundState.store;
     }
 
     @Override
@@ -190,7 +190,7 @@ final class Station implements StepContext {
 
     @Override
     public ByteReader reader(byte[] bytes) {
-        return shift.seat.reader(bytes);
+        return roundState.context.reader(bytes);
     }
 
     @Override

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Decides from each listing which files are this worker's, and where each of them continues.
-final class Inventory<T> {
-    /// A file without a cursor. It is not opened again until it changes, or a mark of its group comes loose.
+final class FileTracker<T> {
+    /// A file without a cursor. It is not opened again until it changes, or a mark of its group loses its file.
     ///
     /// @param group empty if it has no head yet
-    private record Other(Sighting seen, Optional<Integer> group) {}
+    private record Other(FileStat seen, Optional<Integer> group) {}
 
     /// The order in which files without a cursor are examined.
     private enum Pass {
@@ -38,18 +38,18 @@ final class Inventory<T> {
     private final Source.Context<T> context;
     private final Map<Object, Cursor<T>> cursors = new LinkedHashMap<>();
     private final Map<Object, Other> others = new HashMap<>();
-    private final LooseMarks loose = new LooseMarks();
-    private final Copies copies = new Copies();
+    private final UnclaimedMarks unclaimed = new UnclaimedMarks();
+    private final CopyDetector copies = new CopyDetector();
     private Optional<String> undecided = Optional.empty();
 
-    Inventory(FileSettings settings, FileFormat<T> format, Source.Context<T> context, long now) {
+    FileTracker(FileSettings settings, FileFormat<T> format, Source.Context<T> context, long now) {
         this.settings = settings;
         this.format = format;
         this.context = context;
         context.positions().stream()
                 .flatMap(position -> Mark.read(position).stream())
                 .filter(mark -> Mark.isOwned(mark.group(), context))
-                .forEach(mark -> loose.add(mark, "a file of " + settings.path(), now));
+                .forEach(mark -> unclaimed.add(mark, "a file of " + settings.path(), now));
     }
 
     /// Takes a listing, and returns the cursors that are new.
@@ -58,7 +58,7 @@ final class Inventory<T> {
         copies.beginScan();
         others.values().removeIf(other -> !other.seen.equals(listing.files().get(other.seen.key())));
         for (Cursor<T> cursor : List.copyOf(cursors.values())) {
-            Sighting seen = listing.files().get(cursor.seen().key());
+            FileStat seen = listing.files().get(cursor.seen().key());
             // Under a new name the inode may be another file that begins alike, and has a further mark to claim.
             boolean hasMoved = seen != null
                     && seen.isWanted()
@@ -67,24 +67,24 @@ final class Inventory<T> {
                 boolean holdsTime = cursor.hasBacklog() || (cursor.seen().equals(seen) && isListed.test(cursor));
                 cursors.remove(cursor.seen().key());
                 copies.forget(cursor);
-                loose.add(cursor.mark().listed(holdsTime), cursor.seen().name(), now);
+                unclaimed.add(cursor.mark().listed(holdsTime), cursor.seen().name(), now);
             }
         }
         List<Cursor<T>> found = new ArrayList<>();
         for (Pass pass : Pass.values()) {
-            if (pass == Pass.WANTED || loose.isSearching()) {
+            if (pass == Pass.WANTED || unclaimed.isSearching()) {
                 examine(listing, pass, now, found);
             }
         }
         // A folder that is away for a while must not make the source forget what it has read.
-        loose.expire(listing.exists() ? now - Copies.SETTLE_MILLIS : Long.MIN_VALUE);
-        if (loose.missesPartition()) {
+        unclaimed.expire(listing.exists() ? now - CopyDetector.SETTLE_MILLIS : Long.MIN_VALUE);
+        if (unclaimed.missesPartition()) {
             undecided = Optional.of("a file has gone, and is looked for under other names");
         }
         return found;
     }
 
-    private boolean confirm(Cursor<T> cursor, Sighting seen) throws IOException {
+    private boolean confirm(Cursor<T> cursor, FileStat seen) throws IOException {
         if (seen.equals(cursor.seen()) && !cursor.isInDoubt()) {
             return true;
         }
@@ -102,14 +102,14 @@ final class Inventory<T> {
 
     private void examine(Listing listing, Pass pass, long now, List<Cursor<T>> found) throws IOException {
         boolean wanted = pass != Pass.UNWANTED;
-        List<Sighting> unknown = listing.files().values().stream()
+        List<FileStat> unknown = listing.files().values().stream()
                 .filter(seen -> seen.isWanted() == wanted && isUnknown(seen))
                 .sorted(
                         pass == Pass.ORIGINALS
-                                ? Comparator.comparingLong(Sighting::size).reversed()
-                                : Comparator.comparing(Sighting::path))
+                                ? Comparator.comparingLong(FileStat::size).reversed()
+                                : Comparator.comparing(FileStat::path))
                 .toList();
-        for (Sighting seen : unknown) {
+        for (FileStat seen : unknown) {
             try (OpenFile file = seen.open()) {
                 adopt(seen, file, pass, now).ifPresent(cursor -> {
                     others.remove(seen.key());
@@ -127,21 +127,21 @@ final class Inventory<T> {
         }
     }
 
-    private boolean isUnknown(Sighting seen) {
+    private boolean isUnknown(FileStat seen) {
         Other other = others.get(seen.key());
         return other == null
                 ? !cursors.containsKey(seen.key())
-                : other.group.filter(loose::has).isPresent();
+                : other.group.filter(unclaimed::has).isPresent();
     }
 
-    private Optional<Cursor<T>> adopt(Sighting seen, OpenFile file, Pass pass, long now) throws IOException {
+    private Optional<Cursor<T>> adopt(FileStat seen, OpenFile file, Pass pass, long now) throws IOException {
         Optional<Head<T>> top = Head.of(file, settings, format);
         Optional<Integer> group = top.map(head -> Mark.groupOf(head.hash()));
         if (group.isPresent() && Mark.isOwned(group.get(), context)) {
             Head<T> head = top.orElseThrow();
             boolean mayClaim =
-                    loose.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
-            Optional<Mark> mark = mayClaim ? loose.claim(head.hash(), file) : Optional.empty();
+                    unclaimed.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
+            Optional<Mark> mark = mayClaim ? unclaimed.claim(head.hash(), file) : Optional.empty();
             if (mark.isEmpty() && pass == Pass.ORIGINALS) {
                 return Optional.empty();
             } else if (mark.isEmpty() && pass == Pass.WANTED) {
@@ -173,11 +173,11 @@ final class Inventory<T> {
     }
 
     /// The wanted files that have no line of data yet.
-    Stream<Sighting> empty() {
+    Stream<FileStat> empty() {
         return others.values().stream()
                 .filter(other -> other.group.isEmpty())
                 .map(Other::seen)
-                .filter(Sighting::isWanted);
+                .filter(FileStat::isWanted);
     }
 
     /// Why there may be events that no cursor reads yet.
@@ -187,6 +187,6 @@ final class Inventory<T> {
 
     byte[] position(Predicate<Cursor<T>> isListed) {
         return Mark.write(Stream.concat(
-                loose.marks(), cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
+                unclaimed.marks(), cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
     }
 }

@@ -13,9 +13,9 @@ import dev.hypha.jobs.internal.MasterClient;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.jobs.internal.Threads;
 import dev.hypha.stream.internal.data.ByteReader;
-import dev.hypha.stream.internal.driver.Crew;
+import dev.hypha.stream.internal.driver.WorkerGroup;
 import dev.hypha.stream.internal.driver.Replies;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
@@ -33,12 +33,12 @@ import java.util.stream.Stream;
 
 /// Workers as calls on the nodes that the master assigns. The job runs with the slots that it can get, and moves when a
 /// node drains, or when another node can take one of its workers.
-final class ClusterCrew implements Crew {
+final class ClusterWorkerGroup implements WorkerGroup {
     /// How long a launch waits for nodes that may register soon.
-    private static final Duration REGISTRATION = Duration.ofSeconds(3);
+    private static final Duration REGISTRATION_WAIT = Duration.ofSeconds(3);
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final Duration FAREWELL = Duration.ofSeconds(3);
+    private static final Duration SLOT_POLL_PERIOD = Duration.ofSeconds(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
     private record Remote(NodeId node, Pipe pipe, JoinHandle<?> call, BlockingQueue<Round> rounds) {}
 
@@ -55,10 +55,10 @@ final class ClusterCrew implements Crew {
     private final List<Thread> threads = new ArrayList<>();
     private Replies replies = new Replies(0);
     private int execution;
-    private volatile Optional<String> vacancy = Optional.empty();
+    private volatile Optional<String> freeSlot = Optional.empty();
     private long waitingSince = System.nanoTime();
 
-    ClusterCrew(TaskContext task, DriverLink master, Staffing staffing, Function<String, Call<?>> work) {
+    ClusterWorkerGroup(TaskContext task, DriverLink master, Staffing staffing, Function<String, Call<?>> work) {
         this.task = task;
         this.master = master;
         this.staffing = staffing;
@@ -83,7 +83,7 @@ final class ClusterCrew implements Crew {
         if (task.runtime().self().state() != NodeInfo.State.ACTIVE) {
             return Optional.of("the driver's node leaves, and another one takes over");
         }
-        boolean isEarly = System.nanoTime() - waitingSince < REGISTRATION.toNanos();
+        boolean isEarly = System.nanoTime() - waitingSince < REGISTRATION_WAIT.toNanos();
         List<NodeId> candidates = candidates();
         MasterAnswer.Slots slots = allocate(candidates, isEarly);
         if (slots.nodes().isEmpty()) {
@@ -102,12 +102,12 @@ final class ClusterCrew implements Crew {
                                                     .toList());
         }
         execution++;
-        vacancy = Optional.empty();
+        freeSlot = Optional.empty();
         replies = new Replies(slots.nodes().size());
         for (NodeId node : slots.nodes()) {
             start(new WorkerTask.Start(launch, remotes.size(), slots.nodes(), task.node()), node, replies);
         }
-        watch(replies, () -> seekVacancy(slots.nodes()));
+        watch(replies, () -> watchFreeSlots(slots.nodes()));
         return Optional.empty();
     }
 
@@ -130,16 +130,16 @@ final class ClusterCrew implements Crew {
                 .filter(node -> !active.contains(node))
                 .findAny()
                 .map(node -> "node " + node + " leaves")
-                .or(() -> vacancy.filter(_ -> mayGrow));
+                .or(() -> freeSlot.filter(_ -> mayGrow));
     }
 
     /// Looks for a free slot with which the job would have more workers, or use more nodes.
-    private void seekVacancy(List<NodeId> used) throws InterruptedException {
+    private void watchFreeSlots(List<NodeId> used) throws InterruptedException {
         int perNode = used.size() < staffing.workers() ? staffing.perNode() : 1;
         while (Set.copyOf(used).size() < staffing.workers()) {
-            Thread.sleep(LOOK);
+            Thread.sleep(SLOT_POLL_PERIOD);
             List<NodeId> candidates = candidates();
-            vacancy = master.nodes().stream()
+            freeSlot = master.nodes().stream()
                     .filter(each -> candidates.contains(each.node())
                             && each.used() < each.size()
                             && Collections.frequency(used, each.node()) < Math.min(perNode, each.size()))
@@ -168,8 +168,8 @@ final class ClusterCrew implements Crew {
             }
         });
         watch(into, () -> {
-            throw new Breakdown(
-                    Breakdown.Cause.LOST,
+            throw new ExecutionFailure(
+                    ExecutionFailure.Cause.LOST,
                     "the worker on " + node + " has ended"
                             + (remote.call.outcome() instanceof Outcome.Failed<?> failed
                                     ? ": " + failed.failure().message()
@@ -178,11 +178,11 @@ final class ClusterCrew implements Crew {
     }
 
     private void watch(Replies into, Watch watch) {
-        threads.add(Thread.ofVirtual().name("stream-crew").start(() -> {
+        threads.add(Thread.ofVirtual().name("stream-worker-group").start(() -> {
             try {
                 watch.run();
             } catch (InterruptedException | RuntimeException e) {
-                into.add(new WorkerLoop.Failed(Breakdown.Cause.LOST, String.valueOf(e.getMessage())));
+                into.add(new WorkerLoop.Failed(ExecutionFailure.Cause.LOST, String.valueOf(e.getMessage())));
             }
         }));
     }
@@ -202,7 +202,7 @@ final class ClusterCrew implements Crew {
                             .noneMatch(node -> node.id().equals(remote.node)
                                     && (node.state() == NodeInfo.State.ACTIVE
                                             || node.state() == NodeInfo.State.DRAINING))) {
-                throw new Breakdown(Breakdown.Cause.LOST, "node " + remote.node + " is lost");
+                throw new ExecutionFailure(ExecutionFailure.Cause.LOST, "node " + remote.node + " is lost");
             }
         }
         return reports;
@@ -215,7 +215,7 @@ final class ClusterCrew implements Crew {
         threads.clear();
         remotes.forEach(remote -> remote.pipe.close());
         while (!remotes.isEmpty()) {
-            var _ = remotes.removeLast().call.outcome(FAREWELL);
+            var _ = remotes.removeLast().call.outcome(STOP_TIMEOUT);
         }
         waitingSince = System.nanoTime();
     }

@@ -1,12 +1,12 @@
 package dev.hypha.stream.internal.simulation;
 
-import dev.hypha.stream.internal.driver.Crew;
+import dev.hypha.stream.internal.driver.WorkerGroup;
 import dev.hypha.stream.internal.plan.Job;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
-import dev.hypha.stream.internal.worker.Seat;
+import dev.hypha.stream.internal.worker.WorkerContext;
 import dev.hypha.stream.internal.worker.Worker;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Runs 1 to 4 workers in turn on the current thread. Their clock sometimes jumps, so rounds end at any point.
-final class SimulatedCrew implements Crew {
+final class SimulatedWorkerGroup implements WorkerGroup {
     private final Job job;
     private final RandomGenerator random;
     private final Executor background;
@@ -26,7 +26,7 @@ final class SimulatedCrew implements Crew {
     private boolean isLost;
     private long nanos;
 
-    SimulatedCrew(Job job, RandomGenerator random, Executor background) {
+    SimulatedWorkerGroup(Job job, RandomGenerator random, Executor background) {
         this.job = job;
         this.random = random;
         this.background = background;
@@ -65,10 +65,10 @@ final class SimulatedCrew implements Crew {
         starting = Optional.empty();
         try {
             for (int count = random.nextInt(1, 5); workers.size() < count; ) {
-                workers.add(Worker.open(new Seat(job, launch, workers.size(), count, background, this::nanos)));
+                workers.add(Worker.open(new WorkerContext(job, launch, workers.size(), count, background, this::nanos)));
             }
         } catch (IOException | RuntimeException e) {
-            throw Breakdown.of("worker " + workers.size(), e);
+            throw ExecutionFailure.of("worker " + workers.size(), e);
         }
     }
 
@@ -85,7 +85,7 @@ final class SimulatedCrew implements Crew {
         List<Report> reports = workers.stream().map(Worker::end).toList();
         if (isLost) {
             isLost = false;
-            throw new Breakdown(Breakdown.Cause.LOST, "the simulation has lost a worker");
+            throw new ExecutionFailure(ExecutionFailure.Cause.LOST, "the simulation has lost a worker");
         }
         return Optional.of(reports);
     }

@@ -32,12 +32,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a worker's share of one input, and follows the event time of each partition.
-final class Intake implements Emitter<Object>, Closeable {
+final class InputReader implements Emitter<Object>, Closeable {
     /// How many rounds of reading a partition may be ahead of event time. This bounds the number of open windows
     /// while a backlog is read.
     private static final int ROUNDS_AHEAD = 8;
 
-    private final class Lane {
+    private final class PartitionState {
         final Deque<Long> ahead = new ArrayDeque<>();
         Source.Partition<Object> partition;
         Latest latest;
@@ -45,22 +45,22 @@ final class Intake implements Emitter<Object>, Closeable {
         boolean moves;
         boolean isLeftOut;
 
-        Lane(Source.Partition<Object> partition) {
+        PartitionState(Source.Partition<Object> partition) {
             this.partition = partition;
-            this.latest = restored.getOrDefault(partition.id(), new Latest(Long.MIN_VALUE, shift.round.now()));
+            this.latest = restored.getOrDefault(partition.id(), new Latest(Long.MIN_VALUE, roundState.round.now()));
         }
 
         void read() {
-            long before = station.passedOn();
-            shift.observed = Long.MIN_VALUE;
-            station.perform(() -> supply = partition.read(Intake.this));
-            moves = station.passedOn() > before;
+            long before = runner.passedOn();
+            roundState.observed = Long.MIN_VALUE;
+            runner.perform(() -> supply = partition.read(InputReader.this));
+            moves = runner.passedOn() > before;
             // An outage is no silence: the producers could not write either.
-            if (supply == Supply.UNAVAILABLE || (rules.isTimed() ? shift.observed != Long.MIN_VALUE : moves)) {
-                latest = latest.max(new Latest(shift.observed, shift.round.now()));
+            if (supply == Supply.UNAVAILABLE || (rules.isTimed() ? roundState.observed != Long.MIN_VALUE : moves)) {
+                latest = latest.max(new Latest(roundState.observed, roundState.round.now()));
                 newest = newest.max(latest);
             }
-            isLeftOut = supply == Supply.CAUGHT_UP && shift.round.now() - latest.seenAt() >= rules.silence();
+            isLeftOut = supply == Supply.CAUGHT_UP && roundState.round.now() - latest.seenAt() >= rules.silence();
         }
 
         /// Called once in a round.
@@ -68,8 +68,8 @@ final class Intake implements Emitter<Object>, Closeable {
             if (latest.time() != Long.MIN_VALUE && ahead.size() < ROUNDS_AHEAD) {
                 ahead.add(latest.time() - rules.disorder());
             }
-            ahead.removeIf(time -> time <= shift.round.eventTime());
-            return ahead.size() == ROUNDS_AHEAD && shift.round.pace().aligns();
+            ahead.removeIf(time -> time <= roundState.round.eventTime());
+            return ahead.size() == ROUNDS_AHEAD && roundState.round.pace().aligns();
         }
 
         Report.OfInput report() {
@@ -84,16 +84,16 @@ final class Intake implements Emitter<Object>, Closeable {
     }
 
     private final InputRules rules;
-    private final Station station;
-    private final Shift shift;
+    private final StepRunner runner;
+    private final RoundState roundState;
     private final DataType<Object> type;
     private final Source.Reader<Object> reader;
     private final Map<String, Latest> restored = new HashMap<>();
 
     /// The partition that was read last is at the end.
-    private final SequencedMap<String, Lane> lanes = new LinkedHashMap<>();
+    private final SequencedMap<String, PartitionState> partitions = new LinkedHashMap<>();
 
-    private final Deque<Lane> backlog = new ArrayDeque<>();
+    private final Deque<PartitionState> backlog = new ArrayDeque<>();
     private @Nullable ColumnArrays<Object> columns;
     private Latest newest = Latest.NONE;
     private boolean isComplete;
@@ -101,11 +101,11 @@ final class Intake implements Emitter<Object>, Closeable {
     /// Opens the reader.
     ///
     /// @param stored what [#position] has returned on each worker
-    Intake(InputRules rules, Station station, Shift shift, List<byte[]> stored) throws IOException {
+    InputReader(InputRules rules, StepRunner runner, RoundState roundState, List<byte[]> stored) throws IOException {
         this.rules = rules;
-        this.station = station;
-        this.shift = shift;
-        this.type = Erasure.of(((Step.Read) station.step.work()).type());
+        this.runner = runner;
+        this.roundState = roundState;
+        this.type = Erasure.of(((Step.Read) runner.step.work()).type());
         List<byte[]> positions = new ArrayList<>();
         for (byte[] bytes : stored) {
             ByteReader in = new ByteReader(bytes);
@@ -114,36 +114,36 @@ final class Intake implements Emitter<Object>, Closeable {
                 restored.merge(in.text(), new Latest(in.number(), in.number()), Latest::max);
             }
         }
-        Seat seat = shift.seat;
-        this.reader = seat.job()
+        WorkerContext context = roundState.context;
+        this.reader = context.job()
                 .plan()
-                .source(station.step)
+                .source(runner.step)
                 .open(new Source.Context<>(
-                        seat.job().name(),
+                        context.job().name(),
                         type,
-                        seat.worker(),
-                        seat.workers(),
+                        context.worker(),
+                        context.workers(),
                         positions,
                         Duration.ofMillis(rules.silence())));
     }
 
     String label() {
-        return station.label();
+        return runner.label();
     }
 
     /// Begins a round. Each partition without a known backlog is read, so that its silence is always current.
     void begin() {
-        station.perform(this::list);
+        runner.perform(this::list);
         backlog.clear();
-        for (Lane lane : lanes.values()) {
-            if (lane.supply == Supply.CAUGHT_UP || lane.supply == Supply.UNAVAILABLE) {
-                lane.read();
+        for (PartitionState state : partitions.values()) {
+            if (state.supply == Supply.CAUGHT_UP || state.supply == Supply.UNAVAILABLE) {
+                state.read();
             }
-            if (lane.supply == Supply.MORE && !lane.isFarAhead()) {
-                backlog.add(lane);
+            if (state.supply == Supply.MORE && !state.isFarAhead()) {
+                backlog.add(state);
             }
         }
-        if (lanes.values().stream().noneMatch(lane -> lane.supply == Supply.UNAVAILABLE)) {
+        if (partitions.values().stream().noneMatch(state -> state.supply == Supply.UNAVAILABLE)) {
             restored.clear();
         }
     }
@@ -151,21 +151,21 @@ final class Intake implements Emitter<Object>, Closeable {
     private void list() throws IOException {
         Set<String> listed = new HashSet<>();
         for (Source.Partition<Object> partition : reader.partitions()) {
-            lanes.computeIfAbsent(partition.id(), _ -> new Lane(partition)).partition = partition;
+            partitions.computeIfAbsent(partition.id(), _ -> new PartitionState(partition)).partition = partition;
             listed.add(partition.id());
         }
-        lanes.keySet().retainAll(listed);
+        partitions.keySet().retainAll(listed);
         isComplete = reader.isComplete();
     }
 
     /// Reads from the next partition with a backlog, and returns whether one is left.
     boolean readMore() {
-        Lane lane = backlog.poll();
-        if (lane != null) {
-            lane.read();
-            lanes.putLast(lane.partition.id(), lane);
-            if (lane.supply == Supply.MORE) {
-                backlog.add(lane);
+        PartitionState state = backlog.poll();
+        if (state != null) {
+            state.read();
+            partitions.putLast(state.partition.id(), state);
+            if (state.supply == Supply.MORE) {
+                backlog.add(state);
             }
         }
         return !backlog.isEmpty();
@@ -174,20 +174,20 @@ final class Intake implements Emitter<Object>, Closeable {
     Report.OfInput report() {
         Report.OfInput none =
                 new Report.OfInput(Optional.empty(), List.of(), newest, isComplete ? Supply.ENDED : Supply.CAUGHT_UP);
-        return lanes.values().stream().map(Lane::report).reduce(none, Report.OfInput::merge);
+        return partitions.values().stream().map(PartitionState::report).reduce(none, Report.OfInput::merge);
     }
 
     byte[] position() {
         ByteWriter out = new ByteWriter().block(reader.position());
         Map<String, Latest> times = new HashMap<>(restored);
-        lanes.forEach((id, lane) -> times.put(id, lane.latest));
+        partitions.forEach((id, state) -> times.put(id, state.latest));
         times.forEach((id, latest) -> out.text(id).number(latest.time()).number(latest.seenAt()));
         return out.take();
     }
 
     @Override
     public void emit(Object event) {
-        station.emit(event, 0);
+        runner.emit(event, 0);
     }
 
     @Override
@@ -200,12 +200,12 @@ final class Intake implements Emitter<Object>, Closeable {
 
     @Override
     public void emitColumns(int rows) {
-        station.emitColumns(columns(), Objects.checkIndex(rows, Columns.ROWS + 1));
+        runner.emitColumns(columns(), Objects.checkIndex(rows, Columns.ROWS + 1));
     }
 
     @Override
     public void broken(Broken input) {
-        if (!station.setAside(input)) {
+        if (!runner.setAside(input)) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
                     "the " + label() + " cannot read " + input.origin() + ": " + input.reason()

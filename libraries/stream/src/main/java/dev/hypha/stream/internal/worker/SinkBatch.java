@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /// Results that a sink receives together.
-final class Parcel {
+final class SinkBatch {
     final String lane;
 
     /// The checkpoint that must be committed first, or 0 if the results are delivered at least once.
@@ -20,7 +20,7 @@ final class Parcel {
     private final List<byte[]> blocks;
     private volatile List<Checkpoint.Chunk> chunks = List.of();
 
-    Parcel(String lane, long number, long count, List<byte[]> blocks) {
+    SinkBatch(String lane, long number, long count, List<byte[]> blocks) {
         this.lane = lane;
         this.number = number;
         this.count = count;
@@ -36,7 +36,7 @@ final class Parcel {
         return new Checkpoint.Unpublished(output, lane, number, count, chunks);
     }
 
-    Iterable<Object> results(Codec codec, Seat seat) {
+    Iterable<Object> results(Codec codec, WorkerContext context) {
         return () -> new Iterator<>() {
             private final Iterator<byte[]> rest = blocks.iterator();
             private ByteReader in = new ByteReader(new byte[0]);
@@ -44,7 +44,7 @@ final class Parcel {
             @Override
             public boolean hasNext() {
                 while (!in.hasMore() && rest.hasNext()) {
-                    in = seat.reader(rest.next());
+                    in = context.reader(rest.next());
                 }
                 return in.hasMore();
             }

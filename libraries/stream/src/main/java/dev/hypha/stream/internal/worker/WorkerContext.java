@@ -8,11 +8,11 @@ import dev.hypha.stream.internal.state.Checkpoint;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/// A worker's place in its execution, and what it runs on.
+/// What one worker knows of its execution, and what it runs on.
 ///
 /// @param background runs sinks and stores checkpoints
 /// @param nanos a clock as [System#nanoTime]
-public record Seat(Job job, Launch launch, int worker, int workers, Executor background, LongSupplier nanos) {
+public record WorkerContext(Job job, Launch launch, int worker, int workers, Executor background, LongSupplier nanos) {
     Checkpoint base() {
         return launch.point().base();
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /// Holds back a new file that repeats a known one. A rotation may be copying that one, and truncate it next: the copy
 /// then claims its mark. If nothing like that happens for a while, the new file has events of its own.
-final class Copies {
+final class CopyDetector {
     static final long SETTLE_MILLIS = 5000;
 
     /// Ends the wait for two files that keep growing alike.
@@ -60,7 +60,7 @@ final class Copies {
         return copied.contains(cursor);
     }
 
-    boolean mustWait(Sighting seen, long hash, OpenFile file, long now) throws IOException {
+    boolean mustWait(FileStat seen, long hash, OpenFile file, long now) throws IOException {
         Wait wait = earlier.getOrDefault(seen.key(), new Wait(seen.size(), now, now));
         long grownAt = wait.size == seen.size() ? wait.grownAt : now;
         if (now - grownAt >= SETTLE_MILLIS || now - wait.since >= WAIT_MAX_MILLIS) {

@@ -1,7 +1,7 @@
 package dev.hypha.stream.internal.driver;
 
 import dev.hypha.stream.internal.plan.Job;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
@@ -15,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 
 /// Workers on threads of this process.
-public final class ThreadCrew implements Crew {
-    private static final Duration FAREWELL = Duration.ofSeconds(10);
+public final class ThreadWorkerGroup implements WorkerGroup {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Job job;
     private final int workers;
@@ -52,7 +52,7 @@ public final class ThreadCrew implements Crew {
         }
     }
 
-    public ThreadCrew(Job job, int workers) {
+    public ThreadWorkerGroup(Job job, int workers) {
         this.job = job;
         this.workers = workers;
     }
@@ -80,7 +80,7 @@ public final class ThreadCrew implements Crew {
                             WorkerLoop.run(() -> job, launch, member.number, workers, member);
                         } catch (InterruptedException e) {
                             member.reply(new WorkerLoop.Failed(
-                                    Breakdown.Cause.LOST, "worker " + member.number + " was interrupted"));
+                                    ExecutionFailure.Cause.LOST, "worker " + member.number + " was interrupted"));
                         }
                     }));
         }
@@ -102,7 +102,7 @@ public final class ThreadCrew implements Crew {
         threads.forEach(Thread::interrupt);
         for (Thread thread : threads) {
             // A function of the program may swallow an interruption, or never return.
-            long deadline = System.nanoTime() + FAREWELL.toNanos();
+            long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
             while (!thread.join(Duration.ofSeconds(3)) && System.nanoTime() - deadline < 0) {
                 thread.interrupt();
             }
