@@ -28,6 +28,11 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
     /// Texts that constructors check.
     private static final Map<String, String> TEXTS = Map.of("space", "shop", "lock", "shop/stock");
 
+    /// The released names of records and components that were renamed since. Only a name that is not part of the
+    /// bytes may change; the comparison of messages fails for any other.
+    private static final Map<String, String> RELEASED_NAMES =
+            Map.of("BootstrapConfig", "Charter", "bootstrap", "charter");
+
     List<Object> of(Class<?> root) {
         return of(root, "", List.of());
     }
@@ -133,10 +138,14 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
         return type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
     }
 
+    private static String releasedName(String name) {
+        return RELEASED_NAMES.getOrDefault(name, name);
+    }
+
     private static String label(Object part) {
         return switch (part) {
             case null -> "null";
-            case Record _ -> part.getClass().getSimpleName();
+            case Record _ -> releasedName(part.getClass().getSimpleName());
             case Optional<?> optional -> optional.isPresent() ? "present" : "empty";
             case Collection<?> elements -> elements.size() + " elements";
             case Map<?, ?> entries -> entries.size() + " entries";
@@ -149,7 +158,7 @@ record Samples(Map<Class<?>, Class<?>> chosen, List<Object> given) {
         switch (value) {
             case Record _ -> {
                 for (RecordComponent each : value.getClass().getRecordComponents()) {
-                    walk(path + "." + each.getName(), read(each.getAccessor(), value), visitor);
+                    walk(path + "." + releasedName(each.getName()), read(each.getAccessor(), value), visitor);
                 }
             }
             case Optional<?> optional -> optional.ifPresent(each -> walk(path + "?", each, visitor));

@@ -93,23 +93,23 @@ public interface Coordination {
     /// @return in the order of their names
     List<LockInfo> locks() throws InterruptedException;
 
-    /// Stands for an office, and runs the work on a thread of its own while this node holds it. The work is
-    /// interrupted when the office is lost. After that, or after an exception, the node stands again and gets a
-    /// new token. If the work returns while the office is still held, the candidacy ends.
+    /// Runs for leader, and runs the work on a thread of its own while this node leads. The work is interrupted
+    /// when the leadership is lost. After that, or after an exception, the node runs for leader again and gets a
+    /// new token. If the work returns while the node still leads, the candidacy ends.
     ///
-    /// @param office the name of the lock that represents the office
+    /// @param name the name of the lock that the leader holds
     /// @param ttl as for [#lock]
-    /// @param work what the holder does
+    /// @param work what the leader does
     /// @return interrupts the work and ends the candidacy when it is closed
-    Subscription stand(String office, Duration ttl, Work work);
+    Subscription stand(String name, Duration ttl, Work work);
 
-    /// The work of an office's holder.
+    /// The work of a leader.
     @FunctionalInterface
     interface Work {
         /// Works until it is done or interrupted.
         ///
-        /// @param hold the office, whose token protects the writes
-        /// @throws Exception to give up the office and stand again
+        /// @param hold the leadership, whose token protects the writes
+        /// @throws Exception to give up the leadership and run for leader again
         void run(Hold hold) throws Exception;
     }
 

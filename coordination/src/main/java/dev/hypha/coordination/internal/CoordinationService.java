@@ -189,7 +189,7 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
                 request instanceof Request.Status
                         ? report
                         : new Reply.Located(
-                                report.candidacy().charter(),
+                                report.candidacy().bootstrap(),
                                 List.copyOf(report.replicas().keySet()),
                                 report.waiting()));
     }

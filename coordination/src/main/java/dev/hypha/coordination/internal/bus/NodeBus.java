@@ -193,7 +193,7 @@ public final class NodeBus implements EventBus {
 
     /// Waits up to a second for the last events, so that a program may publish and then close its runtime.
     public void flush() {
-        for (int look = 0; look < 100 && statistics().stream().anyMatch(books -> books.waiting() > 0); look++) {
+        for (int look = 0; look < 100 && statistics().stream().anyMatch(counts -> counts.waiting() > 0); look++) {
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
     }

@@ -21,7 +21,7 @@ final class Publisher {
     private final BiConsumer<NodeId, Message> sender;
 
     /// By subscription. The one whose turn is next comes first.
-    private final SequencedMap<Long, Outlet> outlets = new LinkedHashMap<>();
+    private final SequencedMap<Long, OutgoingEvents> outgoingEvents = new LinkedHashMap<>();
 
     private List<SubscriberTable.Reachable> known = List.of();
     private long published;
@@ -37,20 +37,20 @@ final class Publisher {
     synchronized void publish(String json, Routing routing, SubscriberTable table) {
         update(table);
         boolean addressed = false;
-        @Nullable Outlet chosen = null;
-        for (Outlet outlet : outlets.values()) {
-            Reply.Subscriber subscriber = outlet.subscriber();
+        @Nullable OutgoingEvents chosen = null;
+        for (OutgoingEvents outgoing : outgoingEvents.values()) {
+            Reply.Subscriber subscriber = outgoing.subscriber();
             if (routing instanceof Routing.One(Selector nodes) && !subscriber.tail()) {
-                if (chosen == null && outlet.hasRoom() && nodes.matches(subscriber.labels())) {
-                    chosen = outlet;
+                if (chosen == null && outgoing.hasRoom() && nodes.matches(subscriber.labels())) {
+                    chosen = outgoing;
                 }
             } else if (getsCopy(subscriber, routing)) {
                 addressed |= !subscriber.tail();
-                offer(outlet, json);
+                offer(outgoing, json);
             }
         }
         if (chosen != null) {
-            outlets.putLast(chosen.subscriber().id(), chosen);
+            outgoingEvents.putLast(chosen.subscriber().id(), chosen);
         }
         if (!addressed) {
             offer(chosen, json);
@@ -64,10 +64,10 @@ final class Publisher {
                         || (routing instanceof Routing.Everyone(Selector nodes) && nodes.matches(subscriber.labels()));
     }
 
-    private void offer(@Nullable Outlet outlet, String json) {
+    private void offer(@Nullable OutgoingEvents outgoing, String json) {
         published++;
-        if (outlet != null && outlet.hasRoom()) {
-            sender.accept(outlet.via(), outlet.add(json));
+        if (outgoing != null && outgoing.hasRoom()) {
+            sender.accept(outgoing.via(), outgoing.add(json));
         } else {
             dropped++;
         }
@@ -79,26 +79,26 @@ final class Publisher {
             return;
         }
         known = now;
-        Map<Long, Outlet> gone = new HashMap<>(outlets);
+        Map<Long, OutgoingEvents> gone = new HashMap<>(outgoingEvents);
         for (SubscriberTable.Reachable each : now) {
             gone.remove(each.subscriber().id());
-            outlets.computeIfAbsent(each.subscriber().id(), _ -> new Outlet(self, each))
+            outgoingEvents.computeIfAbsent(each.subscriber().id(), _ -> new OutgoingEvents(self, each))
                     .update(each);
         }
-        gone.values().forEach(outlet -> dropped += outlet.waiting());
-        outlets.keySet().removeAll(gone.keySet());
+        gone.values().forEach(outgoing -> dropped += outgoing.waiting());
+        outgoingEvents.keySet().removeAll(gone.keySet());
     }
 
     synchronized void confirm(Message.Receipt receipt) {
-        @Nullable Outlet outlet = outlets.get(receipt.flow().subscription());
-        if (outlet != null) {
-            delivered += outlet.confirm(receipt);
+        @Nullable OutgoingEvents outgoing = outgoingEvents.get(receipt.flow().subscription());
+        if (outgoing != null) {
+            delivered += outgoing.confirm(receipt);
         }
     }
 
     synchronized void tick(long now, SubscriberTable table) {
         update(table);
-        outlets.values().forEach(outlet -> outlet.resend(now, event -> sender.accept(outlet.via(), event)));
+        outgoingEvents.values().forEach(outgoing -> outgoing.resend(now, event -> sender.accept(outgoing.via(), event)));
     }
 
     synchronized TopicStatistics statistics() {
@@ -107,6 +107,6 @@ final class Publisher {
                 published,
                 delivered,
                 dropped,
-                outlets.values().stream().mapToLong(Outlet::waiting).sum());
+                outgoingEvents.values().stream().mapToLong(OutgoingEvents::waiting).sum());
     }
 }

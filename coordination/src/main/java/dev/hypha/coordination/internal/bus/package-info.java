@@ -1,5 +1,5 @@
 /// The event bus. Nodes announce their subscribers to each other ([SubscriberTable]). A publisher keeps each event in
-/// an [Outlet] until the subscriber's [Inbox] has confirmed it.
+/// [OutgoingEvents] until the subscriber's [Inbox] has confirmed it.
 @NullMarked
 package dev.hypha.coordination.internal.bus;
 

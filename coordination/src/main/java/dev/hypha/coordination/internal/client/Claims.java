@@ -57,7 +57,7 @@ public final class Claims {
                     new Command.Owner(self, task),
                     wait.isPositive());
             LockClaim claim = new LockClaim(requester, request, this);
-            Result result = pursue(requester, claim, request, end);
+            Result result = acquire(requester, claim, request, end);
             if (result instanceof Result.Granted) {
                 TaskLocks.current().ifPresent(claim::endWith);
                 return Optional.of(claim);
@@ -74,7 +74,7 @@ public final class Claims {
     }
 
     /// Follows one claim until it is granted, the time is up, or it has expired.
-    private Result pursue(Requester requester, LockClaim claim, Command.Acquire request, long end)
+    private Result acquire(Requester requester, LockClaim claim, Command.Acquire request, long end)
             throws InterruptedException {
         try {
             Result result = requester.propose(request);

@@ -95,14 +95,14 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
     }
 
     @Override
-    public Subscription stand(String office, Duration ttl, Work work) {
+    public Subscription stand(String name, Duration ttl, Work work) {
         Command unusedButChecked = new Command.Acquire(
-                new Command.Claim(office, 0),
+                new Command.Claim(name, 0),
                 ttl,
                 new Command.Owner(node.runtime().self().id(), Optional.empty()),
                 true);
-        return node.background().repeat("the candidacy for '" + office + "'", () -> {
-            try (Hold hold = lock(office, ttl, ChronoUnit.FOREVER.getDuration())) {
+        return node.background().repeat("the candidacy for '" + name + "'", () -> {
+            try (Hold hold = lock(name, ttl, ChronoUnit.FOREVER.getDuration())) {
                 hold.onLost(Thread.currentThread()::interrupt);
                 work.run(hold);
                 return !hold.valid() || Thread.currentThread().isInterrupted();

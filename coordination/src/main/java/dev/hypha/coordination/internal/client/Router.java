@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// A request that is not answered quickly is also sent to another member, because its leader may be paused. The first
 /// final reply to any attempt counts.
 public final class Router {
-    private static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
 
     /// Longer than a replica keeps a query that waits.
-    private static final long WAITING_PATIENCE_NANOS = Duration.ofMillis(1500).toNanos();
+    private static final long WAITING_RESEND_NANOS = Duration.ofMillis(1500).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(40).toNanos();
     private static final int PAUSE_FACTOR_MAX = 4;
@@ -44,8 +44,8 @@ public final class Router {
     private final Exchange exchange;
     private final Directory directory;
     private final @Nullable Function<Request.Action, CompletableFuture<Reply>> inMemory;
-    private final Map<Integer, Lane> lanes = new ConcurrentHashMap<>();
-    private final Set<Errand> errands = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, GroupSession> sessions = new ConcurrentHashMap<>();
+    private final Set<PendingRequest> pendingRequests = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /// Creates a router.
@@ -61,20 +61,20 @@ public final class Router {
     }
 
     /// The session and the last known leader of one group.
-    private static final class Lane {
+    private static final class GroupSession {
         final int group;
-        final long session = new SecureRandom().nextLong();
+        final long id = new SecureRandom().nextLong();
         final NavigableSet<Long> open = new TreeSet<>();
         long sequence;
         volatile @Nullable NodeId leader;
 
-        Lane(int group) {
+        GroupSession(int group) {
             this.group = group;
         }
 
         synchronized Entry.Origin begin() {
             open.add(++sequence);
-            return new Entry.Origin(session, sequence, open.first());
+            return new Entry.Origin(id, sequence, open.first());
         }
 
         synchronized void end(Entry.Origin origin) {
@@ -100,11 +100,11 @@ public final class Router {
         if (inMemory != null && !closed) {
             return inMemory.apply(action);
         }
-        Errand errand = new Errand(group, action, timeout);
-        errands.add(errand);
-        var unusedStage = errand.reply.whenComplete((_, _) -> errand.end());
-        errand.tick(System.nanoTime());
-        return errand.reply;
+        PendingRequest pending = new PendingRequest(group, action, timeout);
+        pendingRequests.add(pending);
+        var unusedStage = pending.reply.whenComplete((_, _) -> pending.end());
+        pending.tick(System.nanoTime());
+        return pending.reply;
     }
 
     /// The number of groups. It is known once a request was answered.
@@ -113,7 +113,7 @@ public final class Router {
     }
 
     public void tick(long now) {
-        errands.forEach(errand -> errand.tick(now));
+        pendingRequests.forEach(pending -> pending.tick(now));
     }
 
     public void close() {
@@ -122,23 +122,23 @@ public final class Router {
     }
 
     private void refresh() {
-        directory.refresh(() -> errands.forEach(Errand::startIfUnsent));
+        directory.refresh(() -> pendingRequests.forEach(PendingRequest::startIfUnsent));
     }
 
     /// One request with all its attempts.
-    private final class Errand {
+    private final class PendingRequest {
         final CompletableFuture<Reply> reply = new CompletableFuture<>();
         private final IntUnaryOperator group;
         private final Duration timeout;
         private final long begun = System.nanoTime();
         private final Map<NodeId, String> troubles = new TreeMap<>();
         private Request.Action action;
-        private @Nullable Lane lane;
+        private @Nullable GroupSession session;
         private int attempts;
         private int guesses;
         private long nextAt = begun;
 
-        Errand(IntUnaryOperator group, Request.Action action, Duration timeout) {
+        PendingRequest(IntUnaryOperator group, Request.Action action, Duration timeout) {
             this.group = group;
             this.action = action;
             this.timeout = timeout;
@@ -182,10 +182,10 @@ public final class Router {
             }
         }
 
-        private record Attempt(int number, Lane lane, NodeId to, Request request) {}
+        private record Attempt(int number, GroupSession session, NodeId to, Request request) {}
 
         private synchronized @Nullable Attempt prepare(@Nullable NodeId hint) {
-            @Nullable Lane known = reply.isDone() ? null : lane();
+            @Nullable GroupSession known = reply.isDone() ? null : session();
             if (known == null) {
                 return null;
             }
@@ -196,20 +196,20 @@ public final class Router {
             }
             boolean waits = action instanceof Request.Compare
                     || (action instanceof Request.Read read && read.query().waits());
-            nextAt = System.nanoTime() + (waits ? WAITING_PATIENCE_NANOS : PATIENCE_NANOS);
+            nextAt = System.nanoTime() + (waits ? WAITING_RESEND_NANOS : RESEND_NANOS);
             troubles.putIfAbsent(to, "node " + to + " does not answer");
             return new Attempt(++attempts, known, to, new Request.ToGroup(known.group, action));
         }
 
-        private @Nullable Lane lane() {
-            int groups = lane == null ? directory.groups() : 0;
+        private @Nullable GroupSession session() {
+            int groups = session == null ? directory.groups() : 0;
             if (groups > 0) {
-                lane = lanes.computeIfAbsent(group.applyAsInt(groups), Lane::new);
+                session = sessions.computeIfAbsent(group.applyAsInt(groups), GroupSession::new);
                 if (action instanceof Request.Propose(var _, Command command, boolean votes)) {
-                    action = new Request.Propose(lane.begin(), command, votes);
+                    action = new Request.Propose(session.begin(), command, votes);
                 }
             }
-            return lane;
+            return session;
         }
 
         /// Takes the nodes that have a replica in turn.
@@ -220,7 +220,7 @@ public final class Router {
 
         private void answered(Attempt attempt, boolean hinted, Reply answer) {
             if (answer instanceof Reply.Decided || answer instanceof Reply.Compared) {
-                attempt.lane().leader = attempt.to();
+                attempt.session().leader = attempt.to();
                 reply.complete(answer);
                 return;
             }
@@ -243,8 +243,8 @@ public final class Router {
 
         private synchronized String explain() {
             String within = " within " + timeout.toMillis() + " ms: ";
-            if (lane != null && attempts > 0) {
-                return "no leader of group " + lane.group + " answered" + within + String.join("; ", troubles.values())
+            if (session != null && attempts > 0) {
+                return "no leader of group " + session.group + " answered" + within + String.join("; ", troubles.values())
                         + ". A majority of its members must run; see 'hypha coordination status'"
                         + (action instanceof Request.Propose ? ". The change may still take effect" : "");
             }
@@ -262,9 +262,9 @@ public final class Router {
         }
 
         synchronized void end() {
-            errands.remove(this);
-            if (lane != null && action instanceof Request.Propose propose) {
-                lane.end(propose.origin());
+            pendingRequests.remove(this);
+            if (session != null && action instanceof Request.Propose propose) {
+                session.end(propose.origin());
             }
         }
     }

@@ -32,8 +32,8 @@ final class Topologies {
                 .filter(text -> !text.isEmpty())
                 .forEach(problems::add);
         int count = reports.stream()
-                .flatMap(report -> report.candidacy().charter().stream())
-                .mapToInt(charter -> charter.groups().size())
+                .flatMap(report -> report.candidacy().bootstrap().stream())
+                .mapToInt(bootstrap -> bootstrap.groups().size())
                 .max()
                 .orElse(0);
         List<Topology.GroupInfo> groups = new ArrayList<>();

@@ -27,7 +27,7 @@ public final class Directory {
     private final Map<NodeId, Reply.Located> servers = new ConcurrentSkipListMap<>();
     private final Set<NodeId> others = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, CompletableFuture<Reply>> asked = new ConcurrentHashMap<>();
-    private volatile Optional<Charter> charter = Optional.empty();
+    private volatile Optional<BootstrapConfig> bootstrap = Optional.empty();
     private volatile long refreshedAt = System.nanoTime() - REFRESH_NANOS;
 
     /// Creates a directory that only asks the peers that may keep state.
@@ -43,25 +43,25 @@ public final class Directory {
 
     /// The number of groups, or 0 if it is not known.
     public int groups() {
-        return charter.map(known -> known.groups().size()).orElse(0);
+        return bootstrap.map(known -> known.groups().size()).orElse(0);
     }
 
     /// The nodes that have a replica of a group.
     public List<NodeId> hosts(int group) {
         return servers.entrySet().stream()
-                .filter(each -> each.getValue().charter().equals(charter)
+                .filter(each -> each.getValue().bootstrap().equals(bootstrap)
                         && each.getValue().hosted().contains(group))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /// Follows the charter that most nodes have, so that a stray folder does not attract requests.
+    /// Follows the bootstrap config that most nodes have, so that a stray folder does not attract requests.
     private synchronized void learn(NodeId node, Reply.Located located) {
         servers.put(node, located);
-        List<Charter> all = servers.values().stream()
-                .flatMap(each -> each.charter().stream())
+        List<BootstrapConfig> all = servers.values().stream()
+                .flatMap(each -> each.bootstrap().stream())
                 .toList();
-        charter = all.stream().distinct().max(Comparator.comparingInt(each -> Collections.frequency(all, each)));
+        bootstrap = all.stream().distinct().max(Comparator.comparingInt(each -> Collections.frequency(all, each)));
     }
 
     /// This node and the connected ones, except those that are known to keep no state.

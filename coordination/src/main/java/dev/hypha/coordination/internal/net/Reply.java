@@ -34,10 +34,10 @@ public sealed interface Reply {
 
     /// The node keeps state.
     ///
-    /// @param charter empty until the cluster is founded
+    /// @param bootstrap empty until the cluster is founded
     /// @param hosted the groups that this node has replicas of
     /// @param waiting what the founding waits for
-    record Located(Optional<Charter> charter, List<Integer> hosted, String waiting) implements Reply {}
+    record Located(Optional<BootstrapConfig> bootstrap, List<Integer> hosted, String waiting) implements Reply {}
 
     /// Everything that a member tells its peers and operators.
     ///
@@ -52,9 +52,9 @@ public sealed interface Reply {
 
     /// A member's part in the founding.
     ///
-    /// @param charter the charter that it has stored
-    /// @param draft the only charter that it currently agrees to
-    record Candidacy(String member, Optional<Charter> charter, Optional<Charter> draft) {}
+    /// @param bootstrap the bootstrap config that it has stored
+    /// @param draft the only bootstrap config that it currently agrees to
+    record Candidacy(String member, Optional<BootstrapConfig> bootstrap, Optional<BootstrapConfig> draft) {}
 
     record ReplicaReport(GroupState state, Optional<Result.Digested> digest) {}
 

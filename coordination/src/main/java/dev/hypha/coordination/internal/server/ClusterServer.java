@@ -3,7 +3,7 @@ package dev.hypha.coordination.internal.server;
 import dev.hypha.NodeId;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One member of a replicated cluster. One thread follows the other members and founds the cluster; another runs the
-/// [Steward].
+/// [GroupRebalancer].
 public final class ClusterServer implements Server {
     private static final Logger LOG = NodeLog.of(Coordination.class);
-    private static final Duration HURRIED = Duration.ofMillis(100);
-    private static final Duration CALM = Duration.ofMillis(500);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
+    private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
 
     /// Reports grow with the number of groups, so a member with many asks for them less often.
-    private static final Duration CALM_PER_GROUP = Duration.ofMillis(80);
+    private static final Duration IDLE_PAUSE_PER_GROUP = Duration.ofMillis(80);
 
     /// A wait is logged once it has lasted this long.
     private static final long SILENT_NANOS = Duration.ofSeconds(3).toNanos();
@@ -52,17 +52,17 @@ public final class ClusterServer implements Server {
     private final NodeId self;
     private final String address;
     private final Replicas replicas;
-    private final Roster roster;
-    private final Steward steward;
+    private final MemberReports reports;
+    private final GroupRebalancer rebalancer;
     private final Founding founding;
     private final AtomicLong peerChanges = new AtomicLong();
     private final Set<Thread> repeating = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("hypha-coordination-", 1).factory());
-    private volatile Optional<Charter> draft = Optional.empty();
+    private volatile Optional<BootstrapConfig> draft = Optional.empty();
     private volatile String waiting = "";
 
-    /// Whether at least half of the members have another charter. Two clusters must not both grant locks.
+    /// Whether at least half of the members have another bootstrap config. Two clusters must not both grant locks.
     private volatile boolean outvoted;
 
     private String logged = "";
@@ -77,7 +77,7 @@ public final class ClusterServer implements Server {
         MemberFolder folder = MemberFolder.open(settings.folder(), self);
         ConsensusEngine engine;
         try {
-            folder.content().charter().ifPresent(this::checkGroups);
+            folder.content().bootstrap().ifPresent(this::checkGroups);
             engine =
                     new NodeContext(folder.content().member(), folder.engineFolder(), settings, exchange).startEngine();
         } catch (RuntimeException e) {
@@ -86,23 +86,23 @@ public final class ClusterServer implements Server {
         }
         address = engine.address();
         replicas = new Replicas(folder, engine, exchange);
-        roster = new Roster(directory, node.runtime(), engine);
-        steward = new Steward(settings, replicas, roster);
+        reports = new MemberReports(directory, node.runtime(), engine);
+        rebalancer = new GroupRebalancer(settings, replicas, reports);
         founding = new Founding(replicas.member(), settings.members(), settings.expected(), this::draftFor);
     }
 
-    private void checkGroups(Charter charter) {
-        if (charter.groups().size() != settings.number("groups")) {
+    private void checkGroups(BootstrapConfig bootstrap) {
+        if (bootstrap.groups().size() != settings.number("groups")) {
             throw new IllegalArgumentException("HYP-CONF-004 coordination.groups is " + settings.number("groups")
-                    + ", but the cluster was founded with " + charter.groups().size()
+                    + ", but the cluster was founded with " + bootstrap.groups().size()
                     + ", and the number cannot change; set it to that");
         }
     }
 
-    private Charter draftFor(List<String> founders) {
+    private BootstrapConfig draftFor(List<String> founders) {
         GroupPlacement placement =
-                new GroupPlacement(settings.number("replicas"), roster.zones(founders), Set.of(), Set.of());
-        return new Charter(
+                new GroupPlacement(settings.number("replicas"), reports.zones(founders), Set.of(), Set.of());
+        return new BootstrapConfig(
                 new SecureRandom().nextLong(),
                 founders,
                 IntStream.range(0, settings.number("groups"))
@@ -112,21 +112,21 @@ public final class ClusterServer implements Server {
 
     @Override
     public void start(Coordination coordination) {
-        GroupMetrics.register(metrics, replicas, roster);
+        GroupMetrics.register(metrics, replicas, reports);
         threads.execute(() -> repeat(this::follow));
-        threads.execute(() -> repeat(() -> steward.round(coordination)));
+        threads.execute(() -> repeat(() -> rebalancer.round(coordination)));
     }
 
     /// Repeats a round, sooner if it returns true.
     private void repeat(Callable<Boolean> round) {
         String failure = "";
-        Duration calm = Collections.max(List.of(CALM, CALM_PER_GROUP.multipliedBy(settings.number("groups"))));
+        Duration idlePause = Collections.max(List.of(IDLE_PAUSE, IDLE_PAUSE_PER_GROUP.multipliedBy(settings.number("groups"))));
         repeating.add(Thread.currentThread());
         while (!threads.isShutdown()) {
-            boolean hurried = false;
+            boolean isBusy = false;
             long seen = peerChanges.get();
             try {
-                hurried = round.call();
+                isBusy = round.call();
                 failure = "";
             } catch (InterruptedException | CoordinationException e) {
                 LOG.debug("a round of coordination on node {} has ended early", self, e);
@@ -136,10 +136,10 @@ public final class ClusterServer implements Server {
                 }
                 failure = e.toString();
             }
-            if (!hurried && seen == peerChanges.get()) {
-                LockSupport.parkNanos(calm.minus(HURRIED).toNanos());
+            if (!isBusy && seen == peerChanges.get()) {
+                LockSupport.parkNanos(idlePause.minus(PAUSE_MIN).toNanos());
             }
-            LockSupport.parkNanos(HURRIED.toNanos());
+            LockSupport.parkNanos(PAUSE_MIN.toNanos());
         }
     }
 
@@ -150,12 +150,12 @@ public final class ClusterServer implements Server {
     }
 
     private boolean follow() throws InterruptedException {
-        replicas.charter().ifPresent(replicas::openAll);
-        boolean complete = roster.refresh();
-        if (replicas.charter().isEmpty()) {
+        replicas.bootstrap().ifPresent(replicas::openAll);
+        boolean complete = reports.refresh();
+        if (replicas.bootstrap().isEmpty()) {
             found(complete);
         }
-        waiting = replicas.charter().map(this::strangers).orElseGet(founding::waiting);
+        waiting = replicas.bootstrap().map(this::checkForOtherClusters).orElseGet(founding::waiting);
         String trouble = waiting.isEmpty() ? leaderless() : waiting;
         long now = System.nanoTime();
         if (!trouble.equals(lastTrouble)) {
@@ -171,41 +171,41 @@ public final class ClusterServer implements Server {
             LOG.warn("coordination: {}", trouble);
             logged = trouble;
         }
-        return replicas.charter().isEmpty() || (!trouble.isEmpty() && now - troubleAt < SILENT_NANOS);
+        return replicas.bootstrap().isEmpty() || (!trouble.isEmpty() && now - troubleAt < SILENT_NANOS);
     }
 
     private void found(boolean complete) {
-        List<Reply.Candidacy> others = roster.reports().stream()
+        List<Reply.Candidacy> others = reports.all().stream()
                 .map(Reply.Report::candidacy)
                 .filter(other -> !other.member().equals(replicas.member()))
                 .toList();
-        Optional<Charter> agreed = founding.on(others, complete, System.nanoTime());
+        Optional<BootstrapConfig> agreed = founding.on(others, complete, System.nanoTime());
         draft = founding.draft();
-        agreed.ifPresent(charter -> {
-            checkGroups(charter);
-            replicas.adopt(charter);
-            replicas.openAll(charter);
+        agreed.ifPresent(bootstrap -> {
+            checkGroups(bootstrap);
+            replicas.adopt(bootstrap);
+            replicas.openAll(bootstrap);
             LOG.info(
                     "node {} {} coordination as member {}",
                     self,
-                    charter.founders().contains(replicas.member()) ? "has founded" : "joins",
+                    bootstrap.founders().contains(replicas.member()) ? "has founded" : "joins",
                     replicas.member());
         });
     }
 
-    private String strangers(Charter own) {
-        List<NodeId> strangers = roster.reports().stream()
+    private String checkForOtherClusters(BootstrapConfig own) {
+        List<NodeId> foreign = reports.all().stream()
                 .filter(report -> report.candidacy()
-                        .charter()
+                        .bootstrap()
                         .filter(other -> other.id() != own.id())
                         .isPresent())
                 .map(report -> EngineContext.nodeOf(report.member()))
                 .sorted()
                 .toList();
-        outvoted = !strangers.isEmpty() && strangers.size() >= roster.live(own).size();
-        return strangers.isEmpty()
+        outvoted = !foreign.isEmpty() && foreign.size() >= reports.live(own).size();
+        return foreign.isEmpty()
                 ? ""
-                : "HYP-COORD-007 the folders of node " + self + " and " + strangers
+                : "HYP-COORD-007 the folders of node " + self + " and " + foreign
                         + " belong to different clusters; stop the nodes of the wrong one, and move their folders away";
     }
 
@@ -214,7 +214,7 @@ public final class ClusterServer implements Server {
             GroupState state = hosted.group().state();
             if (state.leadership().leader().isEmpty() && state.members().contains(replicas.member())) {
                 List<String> answering =
-                        roster.reports().stream().map(Reply.Report::member).toList();
+                        reports.all().stream().map(Reply.Report::member).toList();
                 List<NodeId> absent = state.members().stream()
                         .filter(member -> !answering.contains(member))
                         .map(EngineContext::nodeOf)
@@ -233,7 +233,7 @@ public final class ClusterServer implements Server {
     public CompletableFuture<Reply> handle(int group, Request.Action action) {
         @Nullable HostedGroup hosted = replicas.open().get(group);
         if (action instanceof Request.Order order) {
-            return obey(group, hosted, order);
+            return execute(group, hosted, order);
         } else if (outvoted) {
             return CompletableFuture.completedFuture(Reply.failed(waiting));
         } else if (hosted == null || !belongsTo(group, action)) {
@@ -253,16 +253,16 @@ public final class ClusterServer implements Server {
         return !(action instanceof Request.Propose propose)
                 || Spaces.groupOf(
                                 propose.command().space(),
-                                replicas.charter().orElseThrow().groups().size())
+                                replicas.bootstrap().orElseThrow().groups().size())
                         == group;
     }
 
-    private CompletableFuture<Reply> obey(int group, @Nullable HostedGroup hosted, Request.Order order) {
+    private CompletableFuture<Reply> execute(int group, @Nullable HostedGroup hosted, Request.Order order) {
         if (!order.member().equals(replicas.member()) || threads.isShutdown()) {
             return CompletableFuture.completedFuture(
                     Reply.failed("node " + self + " is no longer member " + order.member()));
         } else if (order.verb() != Request.Verb.TERM) {
-            return CompletableFuture.supplyAsync(() -> replicas.obey(group, order), threads);
+            return CompletableFuture.supplyAsync(() -> replicas.execute(group, order), threads);
         }
         OptionalLong term =
                 hosted == null ? OptionalLong.empty() : hosted.group().term();
@@ -272,11 +272,11 @@ public final class ClusterServer implements Server {
 
     @Override
     public Reply.Report report() {
-        Optional<Charter> charter = replicas.charter();
+        Optional<BootstrapConfig> bootstrap = replicas.bootstrap();
         return new Reply.Report(
                 settings.algorithm(),
                 address,
-                new Reply.Candidacy(replicas.member(), charter, charter.isPresent() ? Optional.empty() : draft),
+                new Reply.Candidacy(replicas.member(), bootstrap, bootstrap.isPresent() ? Optional.empty() : draft),
                 waiting,
                 replicas.reports());
     }
@@ -289,8 +289,8 @@ public final class ClusterServer implements Server {
     @Override
     public void leave() {
         try {
-            roster.refresh();
-            Exchange.await(steward.resign());
+            reports.refresh();
+            Exchange.await(rebalancer.handOverAll());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

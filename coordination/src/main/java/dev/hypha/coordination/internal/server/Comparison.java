@@ -68,7 +68,7 @@ final class Comparison {
         return Exchange.all(asked.values()).thenApply(_ -> {
             Map<NodeId, Reply> replies = new TreeMap<>();
             asked.forEach((node, reply) -> replies.put(node, reply.join()));
-            GroupCheck check = judge(hosted.number(), index, replies);
+            GroupCheck check = compare(hosted.number(), index, replies);
             if (!check.problems().isEmpty() && (!failed || !check.diverged().isEmpty())) {
                 LOG.warn("HYP-COORD-008 {}", String.join("; ", check.problems()));
             }
@@ -91,7 +91,7 @@ final class Comparison {
                         : CompletableFuture.completedFuture(reply));
     }
 
-    static GroupCheck judge(int group, long index, Map<NodeId, Reply> replies) {
+    static GroupCheck compare(int group, long index, Map<NodeId, Reply> replies) {
         Map<NodeId, String> digests = new TreeMap<>();
         List<String> problems = new ArrayList<>();
         String where = " of group " + group + " at index " + index;

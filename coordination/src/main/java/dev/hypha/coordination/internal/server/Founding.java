@@ -1,7 +1,7 @@
 package dev.hypha.coordination.internal.server;
 
 import dev.hypha.NodeId;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Reply.Candidacy;
 import dev.hypha.coordination.spi.EngineContext;
 import java.time.Duration;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides when nodes with empty folders found a cluster. Not thread safe.
 ///
-/// A node that sees a stored charter adopts it. Otherwise the node with the lowest id drafts one, once it sees enough
-/// others. Each node agrees to one draft at a time, and the proposer stores the charter only when all founders agree.
+/// A node that sees a stored [BootstrapConfig] adopts it. Otherwise the node with the lowest id drafts one, once it sees
+/// enough others. Each node agrees to one draft at a time, and the proposer stores it only when all founders agree.
 /// So two sets of founders that share a node cannot both succeed.
 final class Founding {
     /// A proposer withdraws its draft after this time.
     private static final long DRAFT_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /// A node keeps its agreement this long after the proposer has vanished, which may have stored the charter.
+    /// A node keeps its agreement this long after the proposer has vanished, which may have stored the draft.
     private static final long AGREEMENT_NANOS = Duration.ofSeconds(30).toNanos();
 
     /// With `expect: 1`, a node looks for an existing cluster this long. At its start it has no connections yet.
@@ -32,8 +32,8 @@ final class Founding {
     private final String self;
     private final Set<NodeId> named;
     private final int expected;
-    private final Function<List<String>, Charter> drafter;
-    private @Nullable Charter draft;
+    private final Function<List<String>, BootstrapConfig> drafter;
+    private @Nullable BootstrapConfig draft;
     private long draftAt;
     private @Nullable Long firstStepAt;
     private String waiting = "";
@@ -42,15 +42,15 @@ final class Founding {
     ///
     /// @param named the nodes that must take part
     /// @param expected how many nodes must take part; 0 if this node only joins
-    /// @param drafter creates a charter for founders
-    Founding(String self, Set<NodeId> named, int expected, Function<List<String>, Charter> drafter) {
+    /// @param drafter creates a bootstrap config for founders
+    Founding(String self, Set<NodeId> named, int expected, Function<List<String>, BootstrapConfig> drafter) {
         this.self = self;
         this.named = named;
         this.expected = expected;
         this.drafter = drafter;
     }
 
-    Optional<Charter> draft() {
+    Optional<BootstrapConfig> draft() {
         return Optional.ofNullable(draft);
     }
 
@@ -62,14 +62,14 @@ final class Founding {
     ///
     /// @param others the latest answers of the other nodes that keep state
     /// @param complete whether all connected nodes have answered
-    /// @return the charter to store
-    Optional<Charter> on(Collection<Candidacy> others, boolean complete, long now) {
-        Optional<Charter> stored =
-                others.stream().flatMap(other -> other.charter().stream()).findFirst();
+    /// @return the bootstrap config to store
+    Optional<BootstrapConfig> on(Collection<Candidacy> others, boolean complete, long now) {
+        Optional<BootstrapConfig> stored =
+                others.stream().flatMap(other -> other.bootstrap().stream()).findFirst();
         if (stored.isPresent()) {
             return stored;
         }
-        SortedMap<String, Optional<Charter>> drafts = new TreeMap<>();
+        SortedMap<String, Optional<BootstrapConfig>> drafts = new TreeMap<>();
         others.forEach(other -> drafts.put(other.member(), other.draft()));
         drafts.put(self, draft());
         waiting = "node " + EngineContext.nodeOf(self) + " waits for "
@@ -93,7 +93,7 @@ final class Founding {
         return expected == 1 && named.isEmpty() && now - firstStepAt < SEARCH_NANOS;
     }
 
-    private boolean isObsolete(Charter agreed, SortedMap<String, Optional<Charter>> drafts, long now) {
+    private boolean isObsolete(BootstrapConfig agreed, SortedMap<String, Optional<BootstrapConfig>> drafts, long now) {
         if (proposer(agreed).equals(self)) {
             return now - draftAt > DRAFT_NANOS || !drafts.firstKey().equals(self);
         } else if (drafts.containsKey(proposer(agreed))) {
@@ -103,7 +103,7 @@ final class Founding {
         return now - draftAt > AGREEMENT_NANOS;
     }
 
-    private Optional<Charter> choose(SortedMap<String, Optional<Charter>> drafts, boolean complete) {
+    private Optional<BootstrapConfig> choose(SortedMap<String, Optional<BootstrapConfig>> drafts, boolean complete) {
         if (!complete || missing(drafts.keySet()).isPresent()) {
             return Optional.empty();
         }
@@ -130,7 +130,7 @@ final class Founding {
         return Optional.empty();
     }
 
-    private static String proposer(Charter charter) {
-        return charter.founders().getFirst();
+    private static String proposer(BootstrapConfig bootstrap) {
+        return bootstrap.founders().getFirst();
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class GroupMetrics {
     private GroupMetrics() {}
 
-    static void register(ServiceMetrics metrics, Replicas replicas, Roster roster) {
+    static void register(ServiceMetrics metrics, Replicas replicas, MemberReports reports) {
         BiConsumer<String, ToLongBiFunction<Integer, GroupState>> perGroup = (name, value) -> metrics.provideEach(
                 "hypha.coordination." + name,
                 () -> replicas.reports().entrySet().stream()
@@ -26,7 +26,7 @@ final class GroupMetrics {
         perGroup.accept(
                 "lag",
                 (group, state) ->
-                        Math.max(0, committed(roster, group) - state.log().applied()));
+                        Math.max(0, committed(reports, group) - state.log().applied()));
         metrics.provide("hypha.coordination.withdrawals", replicas::withdrawals);
         metrics.provide(
                 "hypha.coordination.checks.failing",
@@ -36,8 +36,8 @@ final class GroupMetrics {
                         .count());
     }
 
-    private static long committed(Roster roster, int group) {
-        return roster.reports().stream()
+    private static long committed(MemberReports reports, int group) {
+        return reports.all().stream()
                 .flatMap(report -> Stream.ofNullable(report.replicas().get(group)))
                 .mapToLong(replica -> replica.state().log().committed())
                 .max()

@@ -1,7 +1,7 @@
 package dev.hypha.coordination.internal.server;
 
 import dev.hypha.NodeId;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.state.RecordCodec;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.spi.FileTrouble;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/// The file `member` in a node's folder: its id, the charter, and the groups that it must have.
+/// The file `member` in a node's folder: its id, the bootstrap config, and the groups that it must have.
 ///
 /// It lies outside the engine's files, so that their loss is noticed. If it is lost itself, the node gets a new id
 /// and a new folder for the engine.
@@ -37,13 +37,13 @@ public final class MemberFolder implements AutoCloseable {
     private volatile Content content;
 
     /// The content of the file, which is followed by its CRC-32C.
-    public record Content(String member, Optional<Charter> charter, Map<Integer, Duty> groups) {}
+    public record Content(String member, Optional<BootstrapConfig> bootstrap, Map<Integer, ReplicaOrigin> groups) {}
 
     /// Why a member has a replica.
-    public enum Duty {
-        /// The charter says so, and the replica may not have been created yet.
+    public enum ReplicaOrigin {
+        /// The bootstrap config says so, and the replica may not have been created yet.
         TO_FOUND,
-        /// The charter says so.
+        /// The bootstrap config says so.
         FOUNDED,
         /// A leader has asked for it.
         JOINED
@@ -144,10 +144,10 @@ public final class MemberFolder implements AutoCloseable {
         return folder.resolve(content.member());
     }
 
-    synchronized void update(Charter charter, Consumer<Map<Integer, Duty>> change) {
-        Map<Integer, Duty> groups = new TreeMap<>(content.groups());
+    synchronized void update(BootstrapConfig bootstrap, Consumer<Map<Integer, ReplicaOrigin>> change) {
+        Map<Integer, ReplicaOrigin> groups = new TreeMap<>(content.groups());
         change.accept(groups);
-        Content next = new Content(content.member(), Optional.of(charter), groups);
+        Content next = new Content(content.member(), Optional.of(bootstrap), groups);
         try {
             if (!next.equals(content)) {
                 write(folder, next);

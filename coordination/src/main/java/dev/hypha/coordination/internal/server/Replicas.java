@@ -1,11 +1,11 @@
 package dev.hypha.coordination.internal.server;
 
 import dev.hypha.coordination.Coordination;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Request;
-import dev.hypha.coordination.internal.server.MemberFolder.Duty;
+import dev.hypha.coordination.internal.server.MemberFolder.ReplicaOrigin;
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.spi.internal.NodeLog;
@@ -45,8 +45,8 @@ final class Replicas implements AutoCloseable {
         return folder.content().member();
     }
 
-    Optional<Charter> charter() {
-        return folder.content().charter();
+    Optional<BootstrapConfig> bootstrap() {
+        return folder.content().bootstrap();
     }
 
     Map<Integer, HostedGroup> open() {
@@ -74,24 +74,24 @@ final class Replicas implements AutoCloseable {
         return reports;
     }
 
-    synchronized void adopt(Charter charter) {
+    synchronized void adopt(BootstrapConfig bootstrap) {
         if (!closed) {
             folder.update(
-                    charter,
-                    duties -> IntStream.range(0, charter.groups().size())
-                            .filter(number -> charter.groups().get(number).contains(member()))
-                            .forEach(number -> duties.put(number, Duty.TO_FOUND)));
+                    bootstrap,
+                    origins -> IntStream.range(0, bootstrap.groups().size())
+                            .filter(number -> bootstrap.groups().get(number).contains(member()))
+                            .forEach(number -> origins.put(number, ReplicaOrigin.TO_FOUND)));
         }
     }
 
     /// Opens the replicas that the folder lists. One without files is not created again: it would vote without
     /// remembering what it had acknowledged.
-    synchronized void openAll(Charter charter) {
-        folder.content().groups().forEach((number, duty) -> {
+    synchronized void openAll(BootstrapConfig bootstrap) {
+        folder.content().groups().forEach((number, origin) -> {
             if (closed || open.containsKey(number) || missing.contains(number)) {
                 return;
             }
-            if (duty != Duty.TO_FOUND && !engine.isStored(number.toString())) {
+            if (origin != ReplicaOrigin.TO_FOUND && !engine.isStored(number.toString())) {
                 LOG.error(
                         "HYP-COORD-007 the replica of group {} withdraws: {}. It reloads from a majority of the others",
                         number,
@@ -101,16 +101,16 @@ final class Replicas implements AutoCloseable {
             } else {
                 openOne(
                         number,
-                        duty == Duty.JOINED
+                        origin == ReplicaOrigin.JOINED
                                 ? Set.of()
-                                : Set.copyOf(charter.groups().get(number)));
+                                : Set.copyOf(bootstrap.groups().get(number)));
             }
         });
         if (!closed) {
             folder.update(
-                    charter,
-                    duties -> duties.replaceAll((number, duty) ->
-                            duty == Duty.TO_FOUND && engine.isStored(number.toString()) ? Duty.FOUNDED : duty));
+                    bootstrap,
+                    origins -> origins.replaceAll((number, origin) ->
+                            origin == ReplicaOrigin.TO_FOUND && engine.isStored(number.toString()) ? ReplicaOrigin.FOUNDED : origin));
         }
     }
 
@@ -122,12 +122,12 @@ final class Replicas implements AutoCloseable {
     }
 
     /// Carries out a leader's order, unless the replica knows of a later change.
-    synchronized Reply obey(int number, Request.Order order) {
-        if (closed || charter().isEmpty()) {
+    synchronized Reply execute(int number, Request.Order order) {
+        if (closed || bootstrap().isEmpty()) {
             return Reply.failed("node " + exchange.self() + " is not ready");
         }
-        Charter charter = charter().orElseThrow();
-        openAll(charter);
+        BootstrapConfig bootstrap = bootstrap().orElseThrow();
+        openAll(bootstrap);
         @Nullable HostedGroup hosted = open.get(number);
         if (hosted != null && isOutdated(order, hosted.group().state())) {
             return Reply.failed("node " + exchange.self() + " knows of a later leader or change");
@@ -145,11 +145,11 @@ final class Replicas implements AutoCloseable {
             open.remove(number);
             missing.add(number);
             engine.delete(Integer.toString(number));
-            folder.update(charter, duties -> duties.remove(number));
+            folder.update(bootstrap, origins -> origins.remove(number));
             missing.remove(number);
         } else if (order.verb() == Request.Verb.HOST
                 && !folder.content().groups().containsKey(number)) {
-            folder.update(charter, duties -> duties.put(number, Duty.JOINED));
+            folder.update(bootstrap, origins -> origins.put(number, ReplicaOrigin.JOINED));
             openOne(number, Set.of());
         }
         return Reply.DONE;

@@ -1,6 +1,6 @@
 package dev.hypha.coordination.internal.server;
 
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Request;
@@ -31,11 +31,11 @@ public final class SingleServer implements Server {
 
     @Override
     public Reply.Report report() {
-        Charter charter = new Charter(0, List.of(member), List.of(List.of(member)));
+        BootstrapConfig bootstrap = new BootstrapConfig(0, List.of(member), List.of(List.of(member)));
         return new Reply.Report(
                 "single",
                 "",
-                new Reply.Candidacy(member, Optional.of(charter), Optional.empty()),
+                new Reply.Candidacy(member, Optional.of(bootstrap), Optional.empty()),
                 "",
                 Map.of(0, only.report()));
     }

@@ -65,7 +65,7 @@ public final class LockTable {
                     now,
                     now + request.ttl().toMillis()));
         }
-        return standing(request.claim());
+        return status(request.claim());
     }
 
     Result renew(Claim claim, long now) {
@@ -77,7 +77,7 @@ public final class LockTable {
                     lease.since(),
                     now + lease.request().ttl().toMillis()));
         }
-        return standing(claim);
+        return status(claim);
     }
 
     Result release(Claim claim, long now) {
@@ -104,7 +104,7 @@ public final class LockTable {
         return byExpiry.isEmpty() ? Long.MAX_VALUE : byExpiry.first().expiry();
     }
 
-    Result standing(Claim claim) {
+    Result status(Claim claim) {
         @Nullable Lease holder = first(claim.lock());
         if (holder == null || find(claim) == null) {
             return Result.GONE;

@@ -105,8 +105,8 @@ public final class StateMachine {
             case Query.Range(String space, String prefix) -> registers.range(space, prefix);
             case Query.ChangesAfter changes -> registers.changes(changes);
             case Query.Turn(var claim) -> {
-                Result standing = locks.standing(claim);
-                yield standing instanceof Result.Behind ? Result.NOT_YET : standing;
+                Result status = locks.status(claim);
+                yield status instanceof Result.Behind ? Result.NOT_YET : status;
             }
             case Query.AllLocks() -> new Result.Locks(locks.list(now.getAsLong()));
             case Query.DigestOf(long id) -> Objects.<Result>requireNonNullElse(digests.get(id), Result.NOT_YET);

@@ -21,7 +21,7 @@ class ComparisonTest {
                 .forEach(each -> replies.put(
                         new NodeId("n" + replies.size()),
                         each == '-' ? Reply.failed("down") : Reply.of(new Result.Digested(1, "" + each))));
-        ConsistencyReport.GroupCheck check = Comparison.judge(0, 1, replies);
+        ConsistencyReport.GroupCheck check = Comparison.compare(0, 1, replies);
         assertEquals(diverged, check.diverged().toString());
         assertEquals(problems, check.problems().size());
     }

@@ -3,7 +3,7 @@ package dev.hypha.coordination.internal.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Reply;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +23,12 @@ class FoundingTest {
             Random random = new Random(seed);
             Map<String, Founding> nodes = new HashMap<>();
             Map<String, Map<String, Reply.Candidacy>> seen = new HashMap<>();
-            Map<String, Charter> stored = new HashMap<>();
+            Map<String, BootstrapConfig> stored = new HashMap<>();
             for (String name : names) {
                 nodes.put(
                         name,
                         new Founding(
-                                name, Set.of(), 3, founders -> new Charter(random.nextLong(), founders, List.of())));
+                                name, Set.of(), 3, founders -> new BootstrapConfig(random.nextLong(), founders, List.of())));
                 seen.put(name, new HashMap<>());
             }
             for (long step = 0; step < 5000 && stored.size() < names.size(); step++) {
@@ -46,7 +46,7 @@ class FoundingTest {
                 if (!stored.containsKey(one)) {
                     nodes.get(one)
                             .on(seen.get(one).values(), true, step * 20_000_000)
-                            .ifPresent(charter -> stored.put(one, charter));
+                            .ifPresent(bootstrap -> stored.put(one, bootstrap));
                 }
             }
             assertEquals(
@@ -58,14 +58,14 @@ class FoundingTest {
 
     @Test
     void nodeThatMayFoundAloneFirstLooksForOthers() {
-        Founding founding = new Founding("a~1", Set.of(), 1, founders -> new Charter(1, founders, List.of()));
+        Founding founding = new Founding("a~1", Set.of(), 1, founders -> new BootstrapConfig(1, founders, List.of()));
         assertEquals(Optional.empty(), founding.on(List.of(), true, 0));
         assertTrue(founding.on(List.of(), true, 2_000_000_000).isPresent());
     }
 
     @Test
     void nodeThatOnlyJoinsNeverFounds() {
-        Founding founding = new Founding("a~1", Set.of(), 0, founders -> new Charter(1, founders, List.of()));
+        Founding founding = new Founding("a~1", Set.of(), 0, founders -> new BootstrapConfig(1, founders, List.of()));
         assertEquals(Optional.empty(), founding.on(List.of(), true, 0));
         assertTrue(founding.waiting().contains("an existing cluster"));
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +29,8 @@ class MemberFolderTest {
         MemberFolder.Content stored;
         try (MemberFolder first = MemberFolder.open(folder, new NodeId("a"))) {
             first.update(
-                    new Charter(1, List.of("a~1"), List.of(List.of("a~1"))),
-                    duties -> duties.put(0, MemberFolder.Duty.JOINED));
+                    new BootstrapConfig(1, List.of("a~1"), List.of(List.of("a~1"))),
+                    origins -> origins.put(0, MemberFolder.ReplicaOrigin.JOINED));
             stored = first.content();
             assertRefused("b", "give each node its own");
         }

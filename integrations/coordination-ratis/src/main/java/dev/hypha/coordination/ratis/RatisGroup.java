@@ -49,7 +49,7 @@ final class RatisGroup<C, R> implements Group<C, R> {
         this.division = division;
         this.id = RatisDivision.idOf(division.name());
         this.batcher = new Batcher<>(context.batchSize(), threads, this::append);
-        this.reads = new ReadIndex(this::electorate, member -> context.termOf(member, division.name()));
+        this.reads = new ReadIndex(this::currentVoters, member -> context.termOf(member, division.name()));
     }
 
     RatisDivision<C, R> division() {
@@ -129,7 +129,7 @@ final class RatisGroup<C, R> implements Group<C, R> {
                 : reads.confirm();
     }
 
-    private Optional<ReadIndex.Electorate> electorate() {
+    private Optional<ReadIndex.Voters> currentVoters() {
         OptionalLong term = leading();
         return division.running().filter(_ -> term.isPresent()).map(it -> {
             RaftConfiguration members = it.raft().getRaftConf();
@@ -138,7 +138,7 @@ final class RatisGroup<C, R> implements Group<C, R> {
                     .map(peers ->
                             peers.stream().map(peer -> peer.getId().toString()).collect(Collectors.toSet()))
                     .toList();
-            return new ReadIndex.Electorate(it.raft().getId().toString(), term.getAsLong(), sets);
+            return new ReadIndex.Voters(it.raft().getId().toString(), term.getAsLong(), sets);
         });
     }
 

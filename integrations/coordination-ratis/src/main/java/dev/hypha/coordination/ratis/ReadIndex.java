@@ -25,7 +25,7 @@ final class ReadIndex {
     static final long SILENCE_NANOS = Duration.ofMillis(100).toNanos();
     private static final long LEASE_NANOS = Duration.ofMillis(80).toNanos();
 
-    private final Supplier<Optional<Electorate>> electorate;
+    private final Supplier<Optional<Voters>> currentVoters;
     private final Function<String, CompletableFuture<OptionalLong>> termOf;
     private volatile Lease lease = new Lease(-1, 0);
     private @Nullable CompletableFuture<Long> next;
@@ -34,7 +34,7 @@ final class ReadIndex {
     /// The voters of a leader.
     ///
     /// @param sets each needs a majority; there are two while the members change
-    record Electorate(String leader, long term, List<Set<String>> sets) {
+    record Voters(String leader, long term, List<Set<String>> sets) {
         boolean isQuorum(Set<String> agreeing) {
             return sets.stream()
                     .allMatch(set -> 2 * set.stream().filter(agreeing::contains).count() > set.size());
@@ -45,9 +45,9 @@ final class ReadIndex {
 
     /// Creates the check of one member.
     ///
-    /// @param electorate returns empty if the member does not lead
-    ReadIndex(Supplier<Optional<Electorate>> electorate, Function<String, CompletableFuture<OptionalLong>> termOf) {
-        this.electorate = electorate;
+    /// @param currentVoters returns empty if the member does not lead
+    ReadIndex(Supplier<Optional<Voters>> currentVoters, Function<String, CompletableFuture<OptionalLong>> termOf) {
+        this.currentVoters = currentVoters;
         this.termOf = termOf;
     }
 
@@ -90,7 +90,7 @@ final class ReadIndex {
 
     private void ask(CompletableFuture<Long> round) {
         long begunAt = System.nanoTime();
-        @Nullable Electorate voters = electorate.get().orElse(null);
+        @Nullable Voters voters = currentVoters.get().orElse(null);
         if (voters == null) {
             round.completeExceptionally(new IllegalStateException("this member does not lead"));
             return;

@@ -19,7 +19,7 @@ final class ResendingAppender extends GrpcLogAppender {
     private static final Logger LOG = NodeLog.of(ResendingAppender.class);
 
     /// An acknowledgement that is just being handled looks like a lost one.
-    private static final long PATIENCE_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long RESEND_NANOS = Duration.ofMillis(200).toNanos();
 
     private long suspect = RaftLog.INVALID_LOG_INDEX;
     private long since;
@@ -38,7 +38,7 @@ final class ResendingAppender extends GrpcLogAppender {
             if (last != suspect) {
                 suspect = last;
                 since = System.nanoTime();
-            } else if (System.nanoTime() - since > PATIENCE_NANOS) {
+            } else if (System.nanoTime() - since > RESEND_NANOS) {
                 LOG.debug("entry {} is sent again to {}", last, getFollowerId());
                 getFollower().setNextIndex(last);
                 suspect = RaftLog.INVALID_LOG_INDEX;

@@ -78,7 +78,7 @@ class RatisEngineTest {
     void readNeverJoinsARoundThatBeganBeforeIt() {
         Queue<CompletableFuture<OptionalLong>> asked = new ArrayDeque<>();
         ReadIndex reads = new ReadIndex(
-                () -> Optional.of(new ReadIndex.Electorate("a", 5, List.of(Set.of("a"), Set.of("a", "b")))), _ -> {
+                () -> Optional.of(new ReadIndex.Voters("a", 5, List.of(Set.of("a"), Set.of("a", "b")))), _ -> {
                     CompletableFuture<OptionalLong> term = new CompletableFuture<>();
                     asked.add(term);
                     return term;

@@ -2,7 +2,7 @@ package dev.hypha.coordination.internal.server;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
-import dev.hypha.coordination.internal.net.Charter;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
@@ -18,15 +18,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The latest reports of the other members. Thread safe.
-final class Roster {
+/// The latest report of each member, including this one. Thread safe.
+final class MemberReports {
     private final Directory directory;
     private final DistributedRuntime runtime;
     private final ConsensusEngine engine;
     private final Map<NodeId, Reply.Report> reports = new ConcurrentHashMap<>();
     private final Map<String, Long> missedSince = new ConcurrentHashMap<>();
 
-    Roster(Directory directory, DistributedRuntime runtime, ConsensusEngine engine) {
+    MemberReports(Directory directory, DistributedRuntime runtime, ConsensusEngine engine) {
         this.directory = directory;
         this.runtime = runtime;
         this.engine = engine;
@@ -55,16 +55,16 @@ final class Roster {
         return reply instanceof Reply.NoServer;
     }
 
-    List<Reply.Report> reports() {
+    List<Reply.Report> all() {
         return List.copyOf(reports.values());
     }
 
-    /// The members that answer and have this charter.
-    Map<String, Reply.Report> live(Charter charter) {
-        return reports().stream()
+    /// The members that answer and have this bootstrap config.
+    Map<String, Reply.Report> live(BootstrapConfig bootstrap) {
+        return all().stream()
                 .filter(report -> report.candidacy()
-                        .charter()
-                        .filter(own -> own.id() == charter.id())
+                        .bootstrap()
+                        .filter(own -> own.id() == bootstrap.id())
                         .isPresent())
                 .collect(Collectors.toMap(Reply.Report::member, report -> report));
     }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /// The unconfirmed events of this node for one subscriber. It never waits: what has no room is dropped. Guarded by
 /// the lock of its [Publisher].
-final class Outlet {
+final class OutgoingEvents {
     static final int EVENTS_MAX = 10_000;
     private static final int BYTES_MAX = 4 << 20;
     private static final long RESEND_NANOS = Duration.ofSeconds(1).toNanos();
@@ -23,9 +23,9 @@ final class Outlet {
     private long received;
     private long processed;
     private long progressAt;
-    private long patience = RESEND_NANOS;
+    private long resendAfter = RESEND_NANOS;
 
-    Outlet(NodeId self, SubscriberTable.Reachable subscriber) {
+    OutgoingEvents(NodeId self, SubscriberTable.Reachable subscriber) {
         this.flow = new Message.Flow(
                 ThreadLocalRandom.current().nextLong(),
                 self,
@@ -70,7 +70,7 @@ final class Outlet {
         int confirmed = Math.clamp(receipt.processed() - processed, 0, unconfirmed.size());
         if (confirmed > 0 || receipt.received() > received) {
             progressAt = System.nanoTime();
-            patience = RESEND_NANOS;
+            resendAfter = RESEND_NANOS;
         }
         received = Math.max(received, receipt.received());
         processed += confirmed;
@@ -82,11 +82,11 @@ final class Outlet {
 
     /// After a silence, repeats the events that may have been lost, and at least the last one to ask for a receipt.
     void resend(long now, Consumer<Message.Event> sender) {
-        if (unconfirmed.isEmpty() || now - progressAt < patience) {
+        if (unconfirmed.isEmpty() || now - progressAt < resendAfter) {
             return;
         }
         progressAt = now;
-        patience = Math.min(2 * patience, 8 * RESEND_NANOS);
+        resendAfter = Math.min(2 * resendAfter, 8 * RESEND_NANOS);
         long sequence = processed;
         for (String json : unconfirmed) {
             if (++sequence > received || sequence == processed + unconfirmed.size()) {

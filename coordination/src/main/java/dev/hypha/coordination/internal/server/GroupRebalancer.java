@@ -27,9 +27,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Looks after the groups that this member leads: compares their replicas, and changes their members. A lock makes
-/// sure that only one group of the cluster moves at a time.
-final class Steward {
+/// Keeps the groups that this member leads on the members that [GroupPlacement] chooses. A lock makes sure that only
+/// one group of the cluster moves at a time.
+///
+/// Each round does this for each group:
+///
+/// 1. It hands the leadership over if its own replica has withdrawn, or else starts a [Comparison] if one is due.
+/// 2. If the members must change, it takes the lock, and confirms that it still leads.
+/// 3. It deletes the replicas of former members.
+/// 4. It adds or removes one member.
+final class GroupRebalancer {
     private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final String MOVES = Spaces.SYSTEM + "/moves";
     private static final Duration MOVES_TTL = Duration.ofSeconds(5);
@@ -37,12 +44,12 @@ final class Steward {
 
     private final CoordinationSettings settings;
     private final Replicas replicas;
-    private final Roster roster;
+    private final MemberReports reports;
 
-    Steward(CoordinationSettings settings, Replicas replicas, Roster roster) {
+    GroupRebalancer(CoordinationSettings settings, Replicas replicas, MemberReports reports) {
         this.settings = settings;
         this.replicas = replicas;
-        this.roster = roster;
+        this.reports = reports;
     }
 
     /// Makes one round, and returns whether it has changed a group.
@@ -69,9 +76,9 @@ final class Steward {
         boolean changed = false;
         for (HostedGroup hosted : led()) {
             if (plan(hosted, retired).isPresent()
-                    || !strays(hosted.number(), hosted.group().state()).isEmpty()) {
+                    || !formerMembers(hosted.number(), hosted.group().state()).isEmpty()) {
                 try (Hold _ = coordination.lock(MOVES, MOVES_TTL, MOVES_TTL)) {
-                    roster.refresh();
+                    reports.refresh();
                     changed |= move(hosted, retired);
                 } catch (ExecutionException e) {
                     LOG.warn(
@@ -91,7 +98,7 @@ final class Steward {
     }
 
     private Map<String, Reply.Report> live() {
-        return replicas.charter().map(roster::live).orElse(Map.of());
+        return replicas.bootstrap().map(reports::live).orElse(Map.of());
     }
 
     private Optional<GroupPlacement.Move> plan(HostedGroup hosted, Set<String> retired) {
@@ -105,7 +112,7 @@ final class Steward {
             if (report == null) {
                 if (live.keySet().stream().map(EngineContext::nodeOf).anyMatch(EngineContext.nodeOf(member)::equals)) {
                     broken.add(member); // its node has another folder now
-                } else if (roster.absence(member).compareTo(settings.duration("replace-after")) < 0) {
+                } else if (reports.absence(member).compareTo(settings.duration("replace-after")) < 0) {
                     awaited.add(member);
                 }
             } else if (health(report, hosted) == GroupState.Health.WITHDRAWN) {
@@ -115,7 +122,7 @@ final class Steward {
                 awaited.add(member);
             }
         }
-        return new GroupPlacement(settings.number("replicas"), roster.zones(healthy), awaited, retired)
+        return new GroupPlacement(settings.number("replicas"), reports.zones(healthy), awaited, retired)
                 .next(hosted.number(), members, broken);
     }
 
@@ -125,7 +132,7 @@ final class Steward {
     }
 
     /// The nodes that still have a replica, although they are not members.
-    private List<String> strays(int group, GroupState state) {
+    private List<String> formerMembers(int group, GroupState state) {
         return live().values().stream()
                 .filter(report ->
                         report.replicas().containsKey(group) && !state.members().contains(report.member()))
@@ -140,8 +147,8 @@ final class Steward {
             return false;
         }
         hosted.group().confirmLeadership(Reads.LINEARIZABLE).get();
-        for (String stray : strays(hosted.number(), state)) {
-            order(hosted, Request.Verb.DROP, stray, state);
+        for (String former : formerMembers(hosted.number(), state)) {
+            order(hosted, Request.Verb.DROP, former, state);
         }
         if (!(plan(hosted, retired).orElse(null) instanceof GroupPlacement.Move(boolean adds, String member))) {
             return false;
@@ -170,7 +177,7 @@ final class Steward {
     }
 
     /// Hands all groups to other members, so that a planned stop needs no election timeout.
-    CompletableFuture<?> resign() {
+    CompletableFuture<?> handOverAll() {
         return Exchange.all(led().stream().map(this::handOver).toList());
     }
 
