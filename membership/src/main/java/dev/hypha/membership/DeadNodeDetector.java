@@ -27,15 +27,15 @@ final class DeadNodeDetector {
     private static final int WITNESSES = 2;
 
     private final MembershipOptions options;
-    private final Roster roster;
-    private final News news;
+    private final MemberTable table;
+    private final GossipQueue gossipQueue;
     private final PacketSender sender;
     private final PriorityQueue<Due> queue = new PriorityQueue<>(Comparator.comparingLong(Due::atMillis));
 
-    DeadNodeDetector(MembershipOptions options, Roster roster, News news, PacketSender sender) {
+    DeadNodeDetector(MembershipOptions options, MemberTable table, GossipQueue gossipQueue, PacketSender sender) {
         this.options = options;
-        this.roster = roster;
-        this.news = news;
+        this.table = table;
+        this.gossipQueue = gossipQueue;
         this.sender = sender;
     }
 
@@ -44,19 +44,19 @@ final class DeadNodeDetector {
         @Nullable Suspicion running = row.suspicion();
         if (running != null) {
             if (running.confirm(claimer)) {
-                news.add(row.id(), PacketWriter.row(row, Status.SUSPECT, claimer));
+                gossipQueue.add(row.id(), PacketWriter.row(row, Status.SUSPECT, claimer));
                 schedule(row, running);
             }
             return;
         }
-        int size = roster.size();
+        int size = table.size();
         long min =
                 Math.round(options.suspicionMinMillis() * Math.max(1, Math.log10(size) / Math.log10(SIZE_OF_MINIMUM)));
         int asked = Math.max(0, Math.min(options.confirmations(), size - 2));
         Suspicion suspicion = new Suspicion(claimer, nowMillis, min, min * options.suspicionMaxFactor(), asked);
         row.suspect(suspicion);
-        news.add(row.id(), PacketWriter.row(row, Status.SUSPECT, claimer));
-        roster.publish(row);
+        gossipQueue.add(row.id(), PacketWriter.row(row, Status.SUSPECT, claimer));
+        table.publish(row);
         schedule(row, suspicion);
     }
 
@@ -105,7 +105,7 @@ final class DeadNodeDetector {
         }
         if (!called.isEmpty()) {
             called.forEach(row -> sender.ping(row.id(), 0));
-            roster.drawTrusted(WITNESSES).forEach(witness -> sender.askAbout(called, witness.id()));
+            table.drawTrusted(WITNESSES).forEach(witness -> sender.askAbout(called, witness.id()));
         }
     }
 
@@ -118,10 +118,10 @@ final class DeadNodeDetector {
     }
 
     private void declareDead(Row row, long nowMillis) {
-        roster.move(row, Status.DEAD);
+        table.move(row, Status.DEAD);
         row.endedAtMillis = nowMillis;
-        news.add(row.id(), PacketWriter.row(row, Status.DEAD, roster.self().id()));
-        roster.publish(row);
+        gossipQueue.add(row.id(), PacketWriter.row(row, Status.DEAD, table.self().id()));
+        table.publish(row);
     }
 
     /// Extends all suspicions by a time in which this node did not run.

@@ -15,8 +15,8 @@ final class Introductions {
     /// A node that knows more nodes than this has met its cluster. The limit also bounds the extra exchanges.
     private static final int FEW = 16;
 
-    private final Roster roster;
-    private final News news;
+    private final MemberTable table;
+    private final GossipQueue gossipQueue;
     private final PacketSender sender;
     /// The nodes that have exchanged states with this one. Others have joined elsewhere, and need no introduction.
     private final Set<NodeId> partners = new LinkedHashSet<>();
@@ -27,25 +27,25 @@ final class Introductions {
 
     private int sizeBefore;
 
-    Introductions(Roster roster, News news, PacketSender sender) {
-        this.roster = roster;
-        this.news = news;
+    Introductions(MemberTable table, GossipQueue gossipQueue, PacketSender sender) {
+        this.table = table;
+        this.gossipQueue = gossipQueue;
         this.sender = sender;
     }
 
     /// Before a packet is applied: notes who is known so far, if the packet brings unknown members.
     void before(NodeId from, Packet packet) {
-        if (!isFullState(packet) || roster.size() > FEW) {
+        if (!isFullState(packet) || table.size() > FEW) {
             return;
         }
-        partners.removeIf(id -> roster.row(id) == null);
+        partners.removeIf(id -> table.row(id) == null);
         partners.add(from);
         if (!bringsMembers(from, packet)) {
             return;
         }
         source = from;
-        sizeBefore = roster.size();
-        for (Row row : roster.all()) {
+        sizeBefore = table.size();
+        for (Row row : table.all()) {
             if (partners.contains(row.id()) && !row.id().equals(from)) {
                 waiting.add(row);
             }
@@ -58,12 +58,12 @@ final class Introductions {
             return;
         }
         waiting.removeIf(row -> row.status() != Status.ALIVE);
-        boolean grown = roster.size() > sizeBefore; // not if the state was ignored, as that of a dead node is
+        boolean grown = table.size() > sizeBefore; // not if the state was ignored, as that of a dead node is
         if (grown && !waiting.isEmpty()) {
             sender.tellOf(List.copyOf(waiting), from);
             for (Row row : waiting) {
                 sender.sync(PacketType.SYNC_REQUEST, row.id(), false);
-                news.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
+                gossipQueue.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
             }
         }
         waiting.clear();
@@ -79,6 +79,6 @@ final class Introductions {
         return packet.claims().stream()
                 .filter(claim ->
                         packet.type() == PacketType.SYNC_REPLY || !claim.id().equals(from))
-                .anyMatch(claim -> claim.status().isPresent() && roster.row(claim.id()) == null);
+                .anyMatch(claim -> claim.status().isPresent() && table.row(claim.id()) == null);
     }
 }

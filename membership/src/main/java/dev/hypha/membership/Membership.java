@@ -37,16 +37,16 @@ public final class Membership {
     /// How long after a restart packets of the previous process may still arrive.
     private static final long FORMER_PROCESS_MILLIS = 10_000;
     /// The number of nodes that are informed immediately when this node leaves.
-    private static final int FAREWELLS_MAX = 16;
+    private static final int LEAVE_NOTICES_MAX = 16;
 
     private final MembershipOptions options;
-    private final Roster roster;
-    private final News news = new News();
+    private final MemberTable table;
+    private final GossipQueue gossipQueue = new GossipQueue();
     private final NodeNameCache names = NodeNameCache.SHARED;
     private final LocalHealth health = new LocalHealth();
     private final PacketSender sender;
     private final DeadNodeDetector detector;
-    private final Judge judge;
+    private final ClaimResolver resolver;
     private final Prober prober;
     private final Synchronizer synchronizer;
     private final Introductions introductions;
@@ -66,27 +66,27 @@ public final class Membership {
         MemberFormat.encode(self);
         this.options = options;
         this.random = random;
-        roster = new Roster(self, random);
-        sender = new PacketSender(roster, news, options.packetBytesMax());
-        detector = new DeadNodeDetector(options, roster, news, sender);
-        judge = new Judge(roster, news, detector, health);
-        prober = new Prober(options, roster, random, sender, detector, health);
-        synchronizer = new Synchronizer(options, roster, random, sender);
-        introductions = new Introductions(roster, news, sender);
+        table = new MemberTable(self, random);
+        sender = new PacketSender(table, gossipQueue, options.packetBytesMax());
+        detector = new DeadNodeDetector(options, table, gossipQueue, sender);
+        resolver = new ClaimResolver(table, gossipQueue, detector, health);
+        prober = new Prober(options, table, random, sender, detector, health);
+        synchronizer = new Synchronizer(options, table, random, sender);
+        introductions = new Introductions(table, gossipQueue, sender);
     }
 
     /// The cluster as this node knows it.
     ///
     /// @return the last view that was passed to [Effects#changed], or the first one
     public ClusterView view() {
-        return roster.view();
+        return table.view();
     }
 
     /// Whether nothing is left to be sent to others. If this node is leaving, all others then know this.
     ///
     /// @return true if so
     public boolean isQuiet() {
-        return news.isEmpty() || roster.size() == 1;
+        return gossipQueue.isEmpty() || table.size() == 1;
     }
 
     /// Whether a process that started later has this node's name. Then this membership no longer takes part, and
@@ -94,7 +94,7 @@ public final class Membership {
     ///
     /// @return true if so
     public boolean isSuperseded() {
-        return judge.isSuperseded();
+        return resolver.isSuperseded();
     }
 
     /// Handles an event.
@@ -116,9 +116,9 @@ public final class Membership {
             onPause(nowMillis - wakeMillis, nowMillis);
         }
         dispatch(event, nowMillis);
-        synchronizer.countReturns(judge.takeReturned(), nowMillis);
+        synchronizer.countReturns(resolver.takeReturned(), nowMillis);
         tick(nowMillis);
-        roster.flush(effects);
+        table.flush(effects);
         long next = nextMillis();
         if (next != wakeMillis && !isSuperseded()) {
             effects.wakeAt(next);
@@ -145,7 +145,7 @@ public final class Membership {
     }
 
     private Member self() {
-        return roster.self().member();
+        return table.self().member();
     }
 
     private void start(long nowMillis) {
@@ -170,7 +170,7 @@ public final class Membership {
     }
 
     private void join(Event.Join join, long nowMillis) {
-        boolean alone = join.reachable().isEmpty() && roster.size() == 1;
+        boolean alone = join.reachable().isEmpty() && table.size() == 1;
         if (alone && self().standing() == Standing.JOINING) {
             describe(self().with(Standing.ACTIVE));
         }
@@ -178,7 +178,7 @@ public final class Membership {
     }
 
     private void onReached(NodeId node, long nowMillis) {
-        @Nullable Row row = roster.row(node);
+        @Nullable Row row = table.row(node);
         if (self().standing() == Standing.JOINING
                 || row == null
                 || !row.status().isPresent()) {
@@ -190,29 +190,29 @@ public final class Membership {
     }
 
     private void describe(Member member) {
-        if (roster.self().status() == Status.LEFT || member.equals(self())) {
+        if (table.self().status() == Status.LEFT || member.equals(self())) {
             return;
         }
         MemberFormat.encode(member);
-        judge.describeSelf(member, roster.self().revision() + 1);
+        resolver.describeSelf(member, table.self().revision() + 1);
     }
 
     private void leave(long nowMillis) {
-        if (roster.self().status() == Status.LEFT) {
+        if (table.self().status() == Status.LEFT) {
             return;
         }
-        judge.leaveSelf(nowMillis);
-        for (Row row : roster.draw(FAREWELLS_MAX, null)) {
+        resolver.leaveSelf(nowMillis);
+        for (Row row : table.draw(LEAVE_NOTICES_MAX, null)) {
             sender.gossip(row.id(), true);
         }
     }
 
     private void onPacket(NodeId from, byte[] bytes, long nowMillis) {
         Packet packet = read(from, bytes);
-        if (from.equals(roster.self().id())) {
+        if (from.equals(table.self().id())) {
             return;
         }
-        @Nullable Row before = roster.row(from);
+        @Nullable Row before = table.row(from);
         if (before != null && packet.senderIncarnation() < before.incarnation()) {
             onFormerProcess(before, packet.senderIncarnation(), nowMillis);
             return;
@@ -223,7 +223,7 @@ public final class Membership {
         if (isSuperseded()) {
             return;
         }
-        @Nullable Row sender = roster.row(from);
+        @Nullable Row sender = table.row(from);
         if (wasDead && sender != null && sender.status().isPresent()) {
             synchronizer.returned(sender, nowMillis);
         }
@@ -234,37 +234,37 @@ public final class Membership {
     /// Reads a packet, and skips descriptions that [#applyClaims] would ignore. While many nodes join at the same
     /// time, they receive much news from nodes that they do not know yet.
     private Packet read(NodeId from, byte[] bytes) {
-        @Nullable Row sender = roster.row(from);
+        @Nullable Row sender = table.row(from);
         if (sender == null || !sender.status().isPresent()) {
             Packet packet = PacketReader.read(
                     bytes,
                     names,
                     (id, incarnation, revision) ->
-                            id.equals(roster.self().id()) && judge.isNews(id, incarnation, revision));
+                            id.equals(table.self().id()) && resolver.isNewer(id, incarnation, revision));
             if (packet.claims().stream().noneMatch(claim -> claim.id().equals(from))) {
                 return packet;
             }
         }
-        return PacketReader.read(bytes, names, judge::isNews);
+        return PacketReader.read(bytes, names, resolver::isNewer);
     }
 
     /// Applies claims about the sender and about this node first. Other claims count only if the sender is present.
     private boolean applyClaims(NodeId from, Packet packet, long nowMillis) {
         boolean spreading = packet.type() != PacketType.SYNC_REPLY || self().standing() != Standing.JOINING;
-        NodeId selfId = roster.self().id();
+        NodeId selfId = table.self().id();
         boolean against = false;
         for (Claim claim : packet.claims()) {
             if (claim.id().equals(from) || claim.id().equals(selfId)) {
-                against |= judge.apply(claim, spreading, nowMillis);
+                against |= resolver.apply(claim, spreading, nowMillis);
             }
         }
-        @Nullable Row sender = roster.row(from);
+        @Nullable Row sender = table.row(from);
         if (sender == null || !sender.status().isPresent()) {
             return against;
         }
         for (Claim claim : packet.claims()) {
             if (!claim.id().equals(from) && !claim.id().equals(selfId)) {
-                judge.apply(claim, spreading, nowMillis);
+                resolver.apply(claim, spreading, nowMillis);
             }
         }
         return against;
@@ -273,7 +273,7 @@ public final class Membership {
     private void onFormerProcess(Row row, long incarnation, long nowMillis) {
         if (row.restartedAtMillis != Long.MAX_VALUE && nowMillis - row.restartedAtMillis > FORMER_PROCESS_MILLIS) {
             row.restartedAtMillis = nowMillis;
-            roster.duplicate(row.id(), row.incarnation(), incarnation);
+            table.duplicate(row.id(), row.incarnation(), incarnation);
         }
         sender.tellOfItself(row);
     }
@@ -282,13 +282,13 @@ public final class Membership {
         switch (packet.type()) {
             case PING -> sender.ack(from, packet.sequence(), objecting);
             case ACK -> {
-                judge.acknowledged();
+                resolver.acknowledged();
                 prober.onAck(packet.sequence(), nowMillis);
             }
             case NACK -> prober.onNack(packet.sequence());
             case PROBE_REQUEST -> {
                 if (packet.sequence() == 0) {
-                    testify(from, packet);
+                    answerAboutSuspects(from, packet);
                 } else if (packet.target() != null) {
                     prober.onProbeRequest(from, packet.sequence(), packet.target(), nowMillis);
                 }
@@ -315,11 +315,11 @@ public final class Membership {
     }
 
     /// Answers a node that is about to declare some others dead. It may have missed their objections.
-    private void testify(NodeId from, Packet packet) {
+    private void answerAboutSuspects(NodeId from, Packet packet) {
         List<Row> better = new ArrayList<>();
         for (Claim claim : packet.claims()) {
-            @Nullable Row row = roster.row(claim.id());
-            if (row != null && row != roster.self() && row.isAfter(claim)) {
+            @Nullable Row row = table.row(claim.id());
+            if (row != null && row != table.self() && row.isAfter(claim)) {
                 better.add(row);
             }
         }
@@ -329,7 +329,7 @@ public final class Membership {
     }
 
     private void tick(long nowMillis) {
-        if (roster.self().status() != Status.LEFT) {
+        if (table.self().status() != Status.LEFT) {
             prober.tick(nowMillis);
             detector.tick(nowMillis);
             synchronizer.tick(nowMillis);
@@ -339,12 +339,12 @@ public final class Membership {
             nextReapMillis = nowMillis + reapPauseMillis();
         }
         if (nowMillis >= nextGossipMillis) {
-            for (Row row : roster.draw(options.gossipFanout(), null)) {
+            for (Row row : table.draw(options.gossipFanout(), null)) {
                 sender.gossip(row.id(), false);
             }
             nextGossipMillis = nowMillis + options.gossipIntervalMillis();
         }
-        if (news.isEmpty() || roster.size() == 1) {
+        if (gossipQueue.isEmpty() || table.size() == 1) {
             nextGossipMillis = Long.MAX_VALUE;
         } else if (nextGossipMillis == Long.MAX_VALUE) {
             nextGossipMillis = nowMillis + 1 + random.nextLong(options.gossipIntervalMillis());
@@ -352,18 +352,18 @@ public final class Membership {
     }
 
     private void reap(long nowMillis) {
-        for (Row row : new ArrayDeque<>(roster.all())) {
-            if (row != roster.self()
+        for (Row row : new ArrayDeque<>(table.all())) {
+            if (row != table.self()
                     && !row.status().isPresent()
                     && nowMillis - row.endedAtMillis >= options.endedKeptMillis()) {
-                roster.forget(row);
+                table.forget(row);
             }
         }
     }
 
     private long nextMillis() {
         long next = Math.min(nextGossipMillis, nextReapMillis);
-        if (roster.self().status() != Status.LEFT) {
+        if (table.self().status() != Status.LEFT) {
             next = Math.min(next, Math.min(prober.nextMillis(), detector.nextMillis()));
             next = Math.min(next, synchronizer.nextMillis());
         }

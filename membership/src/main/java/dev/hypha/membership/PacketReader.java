@@ -18,7 +18,7 @@ final class PacketReader {
     /// Decides which descriptions are read.
     interface Interest {
         /// Whether a description is newer than the known one.
-        boolean isNews(NodeId id, long incarnation, int revision);
+        boolean isNewer(NodeId id, long incarnation, int revision);
     }
 
     private PacketReader() {}
@@ -74,7 +74,7 @@ final class PacketReader {
                     "HYP-WIRE-003 a description of " + Integer.toUnsignedString(size) + " bytes of node " + id);
         }
         @Nullable Member member = null;
-        if (interest.isNews(id, incarnation, revision)) {
+        if (interest.isNewer(id, incarnation, revision)) {
             member = body(in, id, incarnation, size);
         } else {
             in.buffer().position(in.buffer().position() + size);

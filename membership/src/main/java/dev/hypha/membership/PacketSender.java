@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /// Sends packets, and fills each of them up with news. A packet to a node that is considered suspect or dead starts
 /// with that claim, so that the node can object immediately (Lifeguard's buddy system).
 final class PacketSender {
-    private final Roster roster;
-    private final News news;
+    private final MemberTable table;
+    private final GossipQueue gossipQueue;
     private final PacketWriter packet;
     private BiConsumer<NodeId, byte[]> wire = (_, _) -> {};
 
-    PacketSender(Roster roster, News news, int packetBytesMax) {
-        this.roster = roster;
-        this.news = news;
+    PacketSender(MemberTable table, GossipQueue gossipQueue, int packetBytesMax) {
+        this.table = table;
+        this.gossipQueue = gossipQueue;
         packet = new PacketWriter(packetBytesMax);
     }
 
@@ -25,7 +25,7 @@ final class PacketSender {
     }
 
     private long incarnation() {
-        return roster.self().incarnation();
+        return table.self().incarnation();
     }
 
     void ping(NodeId to, int sequence) {
@@ -77,7 +77,7 @@ final class PacketSender {
         if (tellingSelf) {
             addSelf();
         }
-        news.fill(packet, roster.size());
+        gossipQueue.fill(packet, table.size());
         if (!packet.isEmpty()) {
             wire.accept(to, packet.finish());
         }
@@ -89,7 +89,7 @@ final class PacketSender {
         packet.add(
                 row.status().isPresent()
                         ? PacketWriter.row(row, Status.ALIVE, row.id())
-                        : PacketWriter.row(row, row.status(), roster.self().id()));
+                        : PacketWriter.row(row, row.status(), table.self().id()));
         wire.accept(row.id(), packet.finish());
     }
 
@@ -116,8 +116,8 @@ final class PacketSender {
         addClaimOn(to);
         addSelf();
         if (!onlySelf) {
-            for (Row row : roster.all()) {
-                if (row != roster.self()) {
+            for (Row row : table.all()) {
+                if (row != table.self()) {
                     byte[] bytes = claim(row);
                     if (!packet.fits(bytes.length)) {
                         wire.accept(to, packet.finish());
@@ -132,7 +132,7 @@ final class PacketSender {
 
     private byte[] claim(Row row) {
         Suspicion suspicion = row.suspicion();
-        NodeId claimer = suspicion == null ? roster.self().id() : suspicion.claimer();
+        NodeId claimer = suspicion == null ? table.self().id() : suspicion.claimer();
         return PacketWriter.row(row, row.status(), claimer);
     }
 
@@ -141,19 +141,19 @@ final class PacketSender {
         if (tellingSelf) {
             addSelf();
         }
-        news.fill(packet, roster.size());
+        gossipQueue.fill(packet, table.size());
         wire.accept(to, packet.finish());
     }
 
     private void addClaimOn(NodeId to) {
-        @Nullable Row row = roster.row(to);
+        @Nullable Row row = table.row(to);
         if (row != null && (row.status() == Status.SUSPECT || row.status() == Status.DEAD)) {
             packet.add(claim(row));
         }
     }
 
     private void addSelf() {
-        Row self = roster.self();
+        Row self = table.self();
         packet.add(PacketWriter.row(self, self.status(), self.id()));
     }
 }

@@ -38,7 +38,7 @@ final class Prober {
     private record Relay(NodeId requester, int requesterSequence, int sequence, long nackAtMillis) {}
 
     private final MembershipOptions options;
-    private final Roster roster;
+    private final MemberTable table;
     private final RandomGenerator random;
     private final PacketSender sender;
     private final DeadNodeDetector detector;
@@ -55,13 +55,13 @@ final class Prober {
 
     Prober(
             MembershipOptions options,
-            Roster roster,
+            MemberTable table,
             RandomGenerator random,
             PacketSender sender,
             DeadNodeDetector detector,
             LocalHealth health) {
         this.options = options;
-        this.roster = roster;
+        this.table = table;
         this.random = random;
         this.sender = sender;
         this.detector = detector;
@@ -137,13 +137,13 @@ final class Prober {
         for (int rounds = 0; rounds < 2; rounds++) {
             while (cursor < round.size()) {
                 Row row = round.get(cursor++);
-                if (row.status().isPresent() && roster.row(row.id()) == row) {
+                if (row.status().isPresent() && table.row(row.id()) == row) {
                     return row;
                 }
             }
             round.clear();
             cursor = 0;
-            round.addAll(roster.present());
+            round.addAll(table.present());
             for (int i = round.size(); i > 1; i--) {
                 swap(i - 1, random.nextInt(i));
             }
@@ -159,7 +159,7 @@ final class Prober {
 
     private void probeIndirectly(Probe probe) {
         probe.indirectAtMillis = Long.MAX_VALUE;
-        for (Row helper : roster.draw(options.indirectProbes(), probe.target)) {
+        for (Row helper : table.draw(options.indirectProbes(), probe.target)) {
             sender.probeRequest(helper.id(), probe.sequence, probe.target.id());
             probe.helpers++;
             probe.nacksMissing++;
@@ -180,13 +180,13 @@ final class Prober {
         health.worsen(probe.helpers > 0 ? probe.nacksMissing : 1);
         Row target = probe.target;
         if (target.status().isPresent() && target.incarnation() == probe.incarnation) {
-            detector.claim(target, roster.self().id(), nowMillis);
+            detector.claim(target, table.self().id(), nowMillis);
         }
     }
 
     /// Handles the request of another node to probe a third one.
     void onProbeRequest(NodeId requester, int requesterSequence, NodeId target, long nowMillis) {
-        if (relays.size() >= RELAYS_MAX || target.equals(roster.self().id())) {
+        if (relays.size() >= RELAYS_MAX || target.equals(table.self().id())) {
             return;
         }
         int sequence = nextSequence();

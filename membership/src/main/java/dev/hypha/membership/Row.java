@@ -17,7 +17,7 @@ final class Row {
     private byte @Nullable [] bytes;
     private Status bytesStatus = Status.ALIVE;
     private @Nullable NodeId bytesClaimer;
-    /// Its index in the [Roster]'s list for its status.
+    /// Its index in the [MemberTable]'s list for its status.
     int index;
     /// When this process replaced another one with the same name.
     long restartedAtMillis = Long.MAX_VALUE;

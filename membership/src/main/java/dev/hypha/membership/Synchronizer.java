@@ -29,7 +29,7 @@ final class Synchronizer {
     private static final double SIZE_OF_INTERVAL = 32;
 
     private final MembershipOptions options;
-    private final Roster roster;
+    private final MemberTable table;
     private final RandomGenerator random;
     private final PacketSender sender;
     private final Set<NodeId> candidates = new LinkedHashSet<>();
@@ -41,9 +41,9 @@ final class Synchronizer {
     private int answers;
     private int returns;
 
-    Synchronizer(MembershipOptions options, Roster roster, RandomGenerator random, PacketSender sender) {
+    Synchronizer(MembershipOptions options, MemberTable table, RandomGenerator random, PacketSender sender) {
         this.options = options;
-        this.roster = roster;
+        this.table = table;
         this.random = random;
         this.sender = sender;
     }
@@ -62,7 +62,7 @@ final class Synchronizer {
     /// Adds nodes through which to join, or that were found after this node had joined.
     void join(List<NodeId> reachable, long nowMillis) {
         for (NodeId id : reachable) {
-            if (!id.equals(roster.self().id()) && isStranger(id)) {
+            if (!id.equals(table.self().id()) && isStranger(id)) {
                 add(id, nowMillis);
             }
         }
@@ -76,12 +76,12 @@ final class Synchronizer {
     }
 
     private boolean isStranger(NodeId id) {
-        @Nullable Row row = roster.row(id);
+        @Nullable Row row = table.row(id);
         return isJoining() || row == null || !row.status().isPresent();
     }
 
     private boolean isJoining() {
-        return roster.self().member().standing() == Standing.JOINING;
+        return table.self().member().standing() == Standing.JOINING;
     }
 
     void tick(long nowMillis) {
@@ -89,7 +89,7 @@ final class Synchronizer {
             tryJoin(nowMillis);
         }
         if (nowMillis >= nextSyncMillis) {
-            for (Row partner : roster.draw(1, null)) {
+            for (Row partner : table.draw(1, null)) {
                 sender.sync(PacketType.SYNC_REQUEST, partner.id(), false);
             }
             nextSyncMillis = nowMillis + jittered(syncIntervalMillis());
@@ -98,8 +98,8 @@ final class Synchronizer {
         if (nowMillis >= nextReconnectMillis) {
             // The probability is proportional to the number of dead nodes, so that a thousand nodes do
             // not call one dead node at the same time.
-            if (roster.deadSize() > 0 && random.nextInt(roster.size()) < roster.deadSize()) {
-                sender.ping(roster.drawDead().id(), 0);
+            if (table.deadSize() > 0 && random.nextInt(table.size()) < table.deadSize()) {
+                sender.ping(table.drawDead().id(), 0);
             }
             nextReconnectMillis = nowMillis + jittered(RECONNECT_MILLIS);
         }
@@ -111,7 +111,7 @@ final class Synchronizer {
         }
         List<NodeId> targets = new ArrayList<>(candidates);
         if (isJoining()) {
-            roster.draw(JOIN_TARGETS, null).forEach(row -> targets.add(row.id()));
+            table.draw(JOIN_TARGETS, null).forEach(row -> targets.add(row.id()));
         }
         if (targets.isEmpty()) {
             nextJoinMillis = Long.MAX_VALUE;
@@ -127,7 +127,7 @@ final class Synchronizer {
     }
 
     private long syncIntervalMillis() {
-        double factor = Math.ceil(Math.log(roster.size() / SIZE_OF_INTERVAL) / Math.log(2)) + 1;
+        double factor = Math.ceil(Math.log(table.size() / SIZE_OF_INTERVAL) / Math.log(2)) + 1;
         return options.syncIntervalMillis() * Math.max(1, (long) factor);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// All known nodes as rows, the view that shows them, and the events that lead to the next view. Present and ended
 /// nodes are also in lists, from which random ones are drawn in O(1).
-final class Roster {
+final class MemberTable {
     private final RandomGenerator random;
     private final Row self;
     private final Map<NodeId, Row> rows = new HashMap<>();
@@ -26,7 +26,7 @@ final class Roster {
     private final List<ClusterEvent> events = new ArrayList<>();
     private ClusterView view;
 
-    Roster(Member self, RandomGenerator random) {
+    MemberTable(Member self, RandomGenerator random) {
         this.random = random;
         this.self = new Row(self, 0, Status.ALIVE);
         ClusterNode node = this.self.node();

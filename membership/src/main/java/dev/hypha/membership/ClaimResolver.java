@@ -3,17 +3,17 @@ package dev.hypha.membership;
 import dev.hypha.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// Applies claims to the roster. It decides which of two claims about a node wins.
+/// Applies claims to the [MemberTable]. It decides which of two claims about a node wins.
 ///
 /// A later incarnation wins over an earlier one, then a higher revision over a lower one; within a revision,
 /// suspicion and death win over alive, and a goodbye over everything. So a node refutes a claim about itself by
 /// describing itself with a higher revision.
-final class Judge {
+final class ClaimResolver {
     /// The longest time until all nodes declare a lost process dead.
     private static final long FORMER_PROCESS_MILLIS = 60_000;
 
-    private final Roster roster;
-    private final News news;
+    private final MemberTable table;
+    private final GossipQueue gossipQueue;
     private final DeadNodeDetector detector;
     private final LocalHealth health;
     private boolean superseded;
@@ -21,9 +21,9 @@ final class Judge {
     private int returned;
     private long laterSinceMillis = Long.MAX_VALUE;
 
-    Judge(Roster roster, News news, DeadNodeDetector detector, LocalHealth health) {
-        this.roster = roster;
-        this.news = news;
+    ClaimResolver(MemberTable table, GossipQueue gossipQueue, DeadNodeDetector detector, LocalHealth health) {
+        this.table = table;
+        this.gossipQueue = gossipQueue;
         this.detector = detector;
         this.health = health;
     }
@@ -46,8 +46,8 @@ final class Judge {
     }
 
     /// Whether a description is newer than the known one.
-    boolean isNews(NodeId id, long incarnation, int revision) {
-        @Nullable Row row = roster.row(id);
+    boolean isNewer(NodeId id, long incarnation, int revision) {
+        @Nullable Row row = table.row(id);
         return row == null
                 || incarnation > row.incarnation()
                 || (incarnation == row.incarnation() && revision > row.revision());
@@ -59,8 +59,8 @@ final class Judge {
     /// @return whether this node must object, because the claim is about itself or about a previous process with
     ///     its name
     boolean apply(Claim claim, boolean spreading, long nowMillis) {
-        @Nullable Row row = roster.row(claim.id());
-        if (row == roster.self()) {
+        @Nullable Row row = table.row(claim.id());
+        if (row == table.self()) {
             return applyToSelf(row, claim, nowMillis);
         }
         if (row == null) {
@@ -79,9 +79,9 @@ final class Judge {
             return;
         }
         Row row = new Row(claim.member(), claim.revision(), Status.ALIVE);
-        roster.add(row);
+        table.add(row);
         if (spreading) {
-            news.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
+            gossipQueue.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
         }
         if (claim.status() == Status.SUSPECT) {
             suspect(row, claim.claimer(), nowMillis);
@@ -101,7 +101,7 @@ final class Judge {
         }
         row.describe(member, claim.revision());
         if (claim.status() == Status.DEAD && !row.status().isPresent()) {
-            roster.publish(row);
+            table.publish(row);
             return;
         }
         if (claim.status() == Status.LEFT) {
@@ -111,17 +111,17 @@ final class Judge {
         if (row.status() == Status.DEAD) {
             returned++;
         }
-        roster.move(row, Status.ALIVE);
+        table.move(row, Status.ALIVE);
         row.endedAtMillis = Long.MAX_VALUE;
         if (claim.status() == Status.ALIVE) {
-            roster.publish(row);
+            table.publish(row);
             if (spreading) {
-                news.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
+                gossipQueue.add(row.id(), PacketWriter.row(row, Status.ALIVE, row.id()));
             }
         } else {
             // This is not published in between: a suspected node stays suspected.
             suspect(row, claim.claimer(), nowMillis);
-            roster.publish(row);
+            table.publish(row);
         }
     }
 
@@ -143,17 +143,17 @@ final class Judge {
 
     /// Only claims of nodes that are present here count. A node cannot suspect itself.
     private void suspect(Row row, NodeId claimer, long nowMillis) {
-        @Nullable Row witness = roster.row(claimer);
+        @Nullable Row witness = table.row(claimer);
         if (witness != null && witness != row && witness.status().isPresent()) {
             detector.claim(row, claimer, nowMillis);
         }
     }
 
     private void leave(Row row, long nowMillis) {
-        roster.move(row, Status.LEFT);
+        table.move(row, Status.LEFT);
         row.endedAtMillis = nowMillis;
-        news.add(row.id(), PacketWriter.row(row, Status.LEFT, row.id()));
-        roster.publish(row);
+        gossipQueue.add(row.id(), PacketWriter.row(row, Status.LEFT, row.id()));
+        table.publish(row);
     }
 
     private boolean applyToSelf(Row self, Claim claim, long nowMillis) {
@@ -207,21 +207,21 @@ final class Judge {
 
     private boolean supersede(Row self, Claim claim) {
         superseded = true;
-        roster.duplicate(self.id(), claim.incarnation(), self.incarnation());
+        table.duplicate(self.id(), claim.incarnation(), self.incarnation());
         return true;
     }
 
     /// Publishes a new description of this node.
     void describeSelf(Member member, int revision) {
-        Row self = roster.self();
+        Row self = table.self();
         self.describe(member, revision);
-        news.add(self.id(), PacketWriter.row(self, self.status(), self.id()));
-        roster.publish(self);
+        gossipQueue.add(self.id(), PacketWriter.row(self, self.status(), self.id()));
+        table.publish(self);
     }
 
     /// Publishes that this node leaves.
     void leaveSelf(long nowMillis) {
-        Row self = roster.self();
+        Row self = table.self();
         self.describe(self.member(), self.revision() + 1);
         leave(self, nowMillis);
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 /// Rows that are still to be sent to others. Each row is sent a limited number of times, which grows with the
 /// logarithm of the cluster's size (SWIM, section 4.1). The least often sent rows go first. Later news about a node
 /// replaces earlier news.
-final class News {
+final class GossipQueue {
     private static final int RETRANSMIT_FACTOR = 3;
 
     private static final class Item {
