@@ -43,20 +43,20 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
     private final MetricsProvider provider;
     private final int functionsMax;
     private final InstantSource clock;
-    private final NodeBook.Histograms histograms;
+    private final NodeMeters.Histograms histograms;
     private final Map<String, MetricsProvider.Histogram> serviceHistograms = new HashMap<>();
-    private final Map<NodeId, NodeBook> nodes = new ConcurrentHashMap<>();
-    /// A cache of books, indexed by the hash codes of node and function. It saves most calls the search in two maps.
+    private final Map<NodeId, NodeMeters> nodes = new ConcurrentHashMap<>();
+    /// A cache of meters, indexed by the hash codes of node and function. It saves most calls the search in two maps.
     /// Threads may overwrite each other's entries.
     private final @Nullable Recent[] recent = new Recent[RECENT];
 
-    private record Recent(NodeId node, String function, FunctionBook book) {}
+    private record Recent(NodeId node, String function, FunctionMeters meters) {}
 
     private RuntimeMetrics(MetricsProvider provider, int functionsMax, InstantSource clock) {
         this.provider = provider;
         this.functionsMax = functionsMax;
         this.clock = clock;
-        this.histograms = new NodeBook.Histograms(
+        this.histograms = new NodeMeters.Histograms(
                 provider.histogram(HyphaMetrics.QUEUE_DURATION),
                 provider.histogram(HyphaMetrics.RUN_DURATION),
                 provider.histogram(HyphaMetrics.PROBE_DURATION),
@@ -90,32 +90,32 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
     // ---- what is registered
 
     private void registerCalls() {
-        registerCounted(HyphaMetrics.CALLS_SPAWNED, FunctionBook::readSpawned);
-        registerCounted(HyphaMetrics.CALLS_ACTIVE, FunctionBook::readActive);
-        registerCounted(HyphaMetrics.CALLS_ENDED, FunctionBook::readEnded);
-        registerCounted(HyphaMetrics.CALLS_RETRIED, FunctionBook::readRetried);
-        registerCounted(HyphaMetrics.CALLS_MIGRATED, FunctionBook::readMigrated);
-        registerCounted(HyphaMetrics.CALLS_REFUSED, FunctionBook::readRefusedElsewhere);
-        registerCounted(HyphaMetrics.TASKS_ARRIVED, FunctionBook::readArrived);
-        registerCounted(HyphaMetrics.TASKS_STARTED, FunctionBook::readStarted);
-        registerCounted(HyphaMetrics.TASKS_ENDED, FunctionBook::readExecuted);
-        registerCounted(HyphaMetrics.TASKS_REFUSED, FunctionBook::readRefusedHere);
-        register(HyphaMetrics.CHECKPOINTS, NodeBook::readCheckpoints);
-        register(HyphaMetrics.CHECKPOINT_BYTES, NodeBook::readCheckpointBytes);
+        registerCounted(HyphaMetrics.CALLS_SPAWNED, FunctionMeters::readSpawned);
+        registerCounted(HyphaMetrics.CALLS_ACTIVE, FunctionMeters::readActive);
+        registerCounted(HyphaMetrics.CALLS_ENDED, FunctionMeters::readEnded);
+        registerCounted(HyphaMetrics.CALLS_RETRIED, FunctionMeters::readRetried);
+        registerCounted(HyphaMetrics.CALLS_MIGRATED, FunctionMeters::readMigrated);
+        registerCounted(HyphaMetrics.CALLS_REFUSED, FunctionMeters::readRefusedElsewhere);
+        registerCounted(HyphaMetrics.TASKS_ARRIVED, FunctionMeters::readArrived);
+        registerCounted(HyphaMetrics.TASKS_STARTED, FunctionMeters::readStarted);
+        registerCounted(HyphaMetrics.TASKS_ENDED, FunctionMeters::readExecuted);
+        registerCounted(HyphaMetrics.TASKS_REFUSED, FunctionMeters::readRefusedHere);
+        register(HyphaMetrics.CHECKPOINTS, NodeMeters::readCheckpoints);
+        register(HyphaMetrics.CHECKPOINT_BYTES, NodeMeters::readCheckpointBytes);
         registerRead(HyphaMetrics.TASKS_ACTIVE, NodeReadings::running);
         registerRead(HyphaMetrics.TASKS_QUEUED, NodeReadings::queued);
         registerRead(HyphaMetrics.TASK_LIMIT, NodeReadings::concurrency);
     }
 
     private void registerNode() {
-        registerRead(HyphaMetrics.NODE_READY, readings -> NodeBook.isReady(readings) ? 1 : 0);
+        registerRead(HyphaMetrics.NODE_READY, readings -> NodeMeters.isReady(readings) ? 1 : 0);
         registerRead(HyphaMetrics.NODE_FENCED, readings -> readings.fenced() ? 1 : 0);
-        registerRead(HyphaMetrics.NODES, HyphaAttributes.NODE_STATE, NodeBook::byState);
-        register(HyphaMetrics.CHANGES, NodeBook::readChanges);
-        register(HyphaMetrics.SUSPICIONS, NodeBook::readSuspicions);
-        register(HyphaMetrics.FALSE_SUSPICIONS, NodeBook::readRefuted);
-        register(HyphaMetrics.DENIALS, NodeBook::readDenials);
-        register(HyphaMetrics.CERTIFICATE_REMAINING, NodeBook::readCertificate);
+        registerRead(HyphaMetrics.NODES, HyphaAttributes.NODE_STATE, NodeMeters::byState);
+        register(HyphaMetrics.CHANGES, NodeMeters::readChanges);
+        register(HyphaMetrics.SUSPICIONS, NodeMeters::readSuspicions);
+        register(HyphaMetrics.FALSE_SUSPICIONS, NodeMeters::readRefuted);
+        register(HyphaMetrics.DENIALS, NodeMeters::readDenials);
+        register(HyphaMetrics.CERTIFICATE_REMAINING, NodeMeters::readCertificate);
         registerRead(
                 HyphaMetrics.PEERS_REFUSED,
                 HyphaAttributes.ERROR_TYPE,
@@ -132,9 +132,9 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
 
     private void registerTransport() {
         registerRead(HyphaMetrics.CONNECTIONS, it -> it.transport().connections());
-        register(HyphaMetrics.CONNECTIONS_OPENED, NodeBook::readOpenings);
-        register(HyphaMetrics.CONNECTIONS_CLOSED, NodeBook::readConnectionsClosed);
-        register(HyphaMetrics.CONNECTIONS_FAILED, NodeBook::readFailures);
+        register(HyphaMetrics.CONNECTIONS_OPENED, NodeMeters::readOpenings);
+        register(HyphaMetrics.CONNECTIONS_CLOSED, NodeMeters::readConnectionsClosed);
+        register(HyphaMetrics.CONNECTIONS_FAILED, NodeMeters::readFailures);
         registerRead(
                 HyphaMetrics.TRANSPORT_IO,
                 HyphaAttributes.DIRECTION,
@@ -147,7 +147,7 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
                 it -> Map.of(
                         "transmit", it.transport().framesSent(),
                         "receive", it.transport().framesReceived()));
-        registerRead(HyphaMetrics.FLUSHES, HyphaAttributes.BATCH_SIZE, NodeBook::batches);
+        registerRead(HyphaMetrics.FLUSHES, HyphaAttributes.BATCH_SIZE, NodeMeters::batches);
         registerRead(HyphaMetrics.CREDIT_STALLS, it -> it.transport().creditStalls());
         registerRead(
                 HyphaMetrics.CODEC_IO,
@@ -167,11 +167,11 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
                         it.codec().readNanos() / 1e9));
     }
 
-    private void registerCounted(Metric metric, BiConsumer<FunctionBook, MetricsProvider.Values> reading) {
+    private void registerCounted(Metric metric, BiConsumer<FunctionMeters, MetricsProvider.Values> reading) {
         register(metric, (node, values) -> node.readFunctions(reading, values));
     }
 
-    private void register(Metric metric, BiConsumer<NodeBook, MetricsProvider.Values> reading) {
+    private void register(Metric metric, BiConsumer<NodeMeters, MetricsProvider.Values> reading) {
         provider.register(metric, values -> nodes.values().forEach(node -> reading.accept(node, values)));
     }
 
@@ -188,48 +188,48 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
 
     @Override
     public void nodeStarted(NodeReadings node) {
-        book(node.node()).readings(node);
+        meters(node.node()).readings(node);
         serviceHistograms.forEach((name, histogram) ->
-                node.services().listen(name, book(node.node()).recorder(histogram)));
+                node.services().listen(name, meters(node.node()).recorder(histogram)));
     }
 
     @Override
     public void nodeStopped(NodeReadings node) {
-        book(node.node()).readings(null);
+        meters(node.node()).readings(null);
     }
 
     @Override
     public CallListener callSpawned(NodeId node, JoinHandle<?> call) {
-        return book(node, call.call().function().name()).spawned();
+        return meters(node, call.call().function().name()).spawned();
     }
 
     @Override
     public ExecutionListener callArrived(
             FunctionDescriptor<?, ?> function, TaskContext context, Optional<TraceContext> caller) {
-        return book(context.node(), function.name()).arrived();
+        return meters(context.node(), function.name()).arrived();
     }
 
     @Override
     public void occurred(RuntimeEvent event) {
-        book(event.node()).occurred(event);
+        meters(event.node()).occurred(event);
     }
 
-    private FunctionBook book(NodeId node, String function) {
+    private FunctionMeters meters(NodeId node, String function) {
         int index = (node.hashCode() + function.hashCode()) & (recent.length - 1);
         @Nullable Recent known = recent[index];
         if (known != null && known.function.equals(function) && known.node.equals(node)) {
-            return known.book;
+            return known.meters;
         }
-        FunctionBook book = book(node).function(function);
-        recent[index] = new Recent(node, function, book);
-        return book;
+        FunctionMeters meters = meters(node).function(function);
+        recent[index] = new Recent(node, function, meters);
+        return meters;
     }
 
-    private NodeBook book(NodeId node) {
-        @Nullable NodeBook known = nodes.get(node);
+    private NodeMeters meters(NodeId node) {
+        @Nullable NodeMeters known = nodes.get(node);
         return known != null
                 ? known
-                : nodes.computeIfAbsent(node, id -> new NodeBook(id, functionsMax, histograms, clock));
+                : nodes.computeIfAbsent(node, id -> new NodeMeters(id, functionsMax, histograms, clock));
     }
 
     /// Closes the provider; later counts are not reported.

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// The counts of one function on a node. All calls of the function share one instance, so that counting allocates
 /// nothing.
-final class FunctionBook {
+final class FunctionMeters {
     private static final double NANOS = 1e-9;
 
     /// Kinds of failure that are reported from the start, with a count of 0. Even one of them should raise an
@@ -41,7 +41,7 @@ final class FunctionBook {
     /// The listeners of timed executions, by the logarithm of the period.
     private final List<ExecutionListener> timedExecutions;
 
-    FunctionBook(Attributes attributes, MetricsProvider.Histogram queue, MetricsProvider.Histogram run) {
+    FunctionMeters(Attributes attributes, MetricsProvider.Histogram queue, MetricsProvider.Histogram run) {
         this.attributes = attributes;
         this.ended = new Counts(attributes, () -> counts.sum(CallCounts.SUCCEEDED), ALARMING);
         this.retried = new Counts(attributes, () -> 0, Set.of());

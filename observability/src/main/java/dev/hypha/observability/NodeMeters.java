@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The counts of one node, and the values that can be read from it.
-final class NodeBook {
+final class NodeMeters {
     private static final double NANOS = 1e-9;
 
     private final NodeId node;
@@ -31,8 +31,8 @@ final class NodeBook {
     private final int functionsMax;
     private final Histograms histograms;
     private final InstantSource clock;
-    private final Map<String, FunctionBook> functions = new ConcurrentHashMap<>();
-    private @Nullable FunctionBook others;
+    private final Map<String, FunctionMeters> functions = new ConcurrentHashMap<>();
+    private @Nullable FunctionMeters others;
     private volatile @Nullable NodeReadings readings;
 
     private final LongAdder checkpoints = new LongAdder();
@@ -55,7 +55,7 @@ final class NodeBook {
             MetricsProvider.Histogram probe,
             MetricsProvider.Histogram handshake) {}
 
-    NodeBook(NodeId node, int functionsMax, Histograms histograms, InstantSource clock) {
+    NodeMeters(NodeId node, int functionsMax, Histograms histograms, InstantSource clock) {
         this.node = node;
         this.attributes = Attributes.of(HyphaAttributes.NODE, node.name());
         this.functionsMax = functionsMax;
@@ -85,31 +85,31 @@ final class NodeBook {
     // ---- functions
 
     /// Returns the counts of a function. The first functions have separate counts; the others share one instance.
-    FunctionBook function(String name) {
-        @Nullable FunctionBook known = functions.get(name);
+    FunctionMeters function(String name) {
+        @Nullable FunctionMeters known = functions.get(name);
         return known != null ? known : opened(name);
     }
 
-    private synchronized FunctionBook opened(String name) {
-        @Nullable FunctionBook known = functions.get(name);
+    private synchronized FunctionMeters opened(String name) {
+        @Nullable FunctionMeters known = functions.get(name);
         if (known == null) {
-            known = name.isEmpty() || functions.size() >= functionsMax ? others() : newBook(name);
+            known = name.isEmpty() || functions.size() >= functionsMax ? others() : newMeters(name);
             functions.put(name, known);
         }
         return known;
     }
 
-    private synchronized FunctionBook others() {
-        FunctionBook common = others == null ? newBook(HyphaAttributes.OTHER) : others;
+    private synchronized FunctionMeters others() {
+        FunctionMeters common = others == null ? newMeters(HyphaAttributes.OTHER) : others;
         others = common;
         return common;
     }
 
-    private FunctionBook newBook(String name) {
-        return new FunctionBook(with(HyphaAttributes.FUNCTION, name), histograms.queue, histograms.run);
+    private FunctionMeters newMeters(String name) {
+        return new FunctionMeters(with(HyphaAttributes.FUNCTION, name), histograms.queue, histograms.run);
     }
 
-    void readFunctions(BiConsumer<FunctionBook, MetricsProvider.Values> reading, MetricsProvider.Values values) {
+    void readFunctions(BiConsumer<FunctionMeters, MetricsProvider.Values> reading, MetricsProvider.Values values) {
         functions.values().stream().distinct().forEach(each -> reading.accept(each, values));
     }
 
