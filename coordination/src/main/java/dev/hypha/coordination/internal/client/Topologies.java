@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts the reports of the members together.
 final class Topologies {
+    private static final Result.Digested NO_DIGEST = new Result.Digested(0, "");
+
     private Topologies() {}
 
     static Topology of(List<NodeInfo> nodes, Collection<Reply.Report> reports) {
@@ -74,7 +76,7 @@ final class Topologies {
                                 ? "node " + node
                                         + " has lost its folder; it votes again after a majority of the others has added it"
                                 : "member " + node + " does not answer");
-                infos.add(new Topology.ReplicaInfo(node, member, "unreachable", 0, 0, 0, 0, ""));
+                infos.add(unreachable(node, member));
                 continue;
             }
             GroupState state = report.state();
@@ -84,7 +86,7 @@ final class Topologies {
                 problems.add(
                         "the replica of group " + number + " on " + node + " has " + role + ": " + state.trouble());
             }
-            Result.Digested digest = report.digest().orElse(new Result.Digested(0, ""));
+            Result.Digested digest = report.digest().orElse(NO_DIGEST);
             infos.add(new Topology.ReplicaInfo(
                     node,
                     member,
@@ -102,6 +104,10 @@ final class Topologies {
                             : infos.stream().map(Topology.ReplicaInfo::node).toList()));
         }
         return new Topology.GroupInfo(number, leader.map(EngineContext::nodeOf), term, List.copyOf(infos));
+    }
+
+    private static Topology.ReplicaInfo unreachable(NodeId node, String member) {
+        return new Topology.ReplicaInfo(node, member, "unreachable", 0, 0, 0, NO_DIGEST.index(), NO_DIGEST.digest());
     }
 
     /// What a watch compares: a topology without the numbers that change with each write.

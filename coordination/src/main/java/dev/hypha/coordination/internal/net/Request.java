@@ -37,7 +37,12 @@ public sealed interface Request {
     ///
     /// @param term the sender's term
     /// @param membersIndex the sender's last change of members; with the term it reveals an outdated order
-    record Order(Verb verb, String member, long term, long membersIndex) implements Action {}
+    record Order(Verb verb, String member, long term, long membersIndex) implements Action {
+        /// Asks a member for its term. That changes nothing, so it is never outdated.
+        public static Order askingForTerm(String member) {
+            return new Order(Verb.TERM, member, 0, 0);
+        }
+    }
 
     enum Verb {
         /// Answer with the term.

@@ -23,7 +23,15 @@ import java.util.function.Predicate;
 record GroupPlacement(int replicas, Map<String, String> live, Set<String> awaited, Set<String> retired) {
 
     /// Adds or removes one member.
-    record Move(boolean adds, String member) {}
+    record Move(boolean adds, String member) {
+        static Move adding(String member) {
+            return new Move(true, member);
+        }
+
+        static Move removing(String member) {
+            return new Move(false, member);
+        }
+    }
 
     /// The members that a group should have.
     List<String> target(int group) {
@@ -62,7 +70,7 @@ record GroupPlacement(int replicas, Map<String, String> live, Set<String> awaite
             Optional<String> missing =
                     target.stream().filter(member -> !members.contains(member)).findFirst();
             if (missing.isPresent()) {
-                return Optional.of(new Move(true, missing.get()));
+                return Optional.of(Move.adding(missing.get()));
             }
         }
         return removal(members, broken, retired::contains)
@@ -81,6 +89,6 @@ record GroupPlacement(int replicas, Map<String, String> live, Set<String> awaite
                                         .count()
                         > members.size() - 1L)
                 .min(Comparator.comparing(live::containsKey))
-                .map(member -> new Move(false, member));
+                .map(Move::removing);
     }
 }

@@ -49,10 +49,12 @@ final class RatisMachine<C, R> extends BaseStateMachine {
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
     private volatile long snapshotAt = System.nanoTime();
     private volatile Optional<String> failure = Optional.empty();
-    private volatile TermStart termStart = new TermStart(-1, 0);
+    private volatile TermStart termStart = TermStart.NONE;
 
     /// When this replica applied its first entry of a term.
-    record TermStart(long term, long nanos) {}
+    record TermStart(long term, long nanos) {
+        static final TermStart NONE = new TermStart(-1, 0);
+    }
 
     /// The results of a batch. They never leave the JVM.
     record Results<R>(List<R> all) implements Message {

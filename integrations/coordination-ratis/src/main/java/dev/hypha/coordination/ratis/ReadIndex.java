@@ -27,7 +27,7 @@ final class ReadIndex {
 
     private final Supplier<Optional<Voters>> currentVoters;
     private final Function<String, CompletableFuture<OptionalLong>> termOf;
-    private volatile Lease lease = new Lease(-1, 0);
+    private volatile Lease lease = Lease.NONE;
     private @Nullable CompletableFuture<Long> next;
     private boolean asking;
 
@@ -41,7 +41,9 @@ final class ReadIndex {
         }
     }
 
-    private record Lease(long term, long begunAt) {}
+    private record Lease(long term, long begunAt) {
+        static final Lease NONE = new Lease(-1, 0);
+    }
 
     /// Creates the check of one member.
     ///

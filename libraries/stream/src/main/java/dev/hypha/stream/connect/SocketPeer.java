@@ -23,6 +23,11 @@ record SocketPeer(String host, int port, boolean isInsecure) {
         }
     }
 
+    /// A peer that [#check] accepts only on loopback.
+    static SocketPeer onLoopback(String host, int port) {
+        return new SocketPeer(host, port, false);
+    }
+
     SocketPeer insecure() {
         return new SocketPeer(host, port, true);
     }

@@ -25,12 +25,12 @@ public final class SocketSink<T> implements Sink<T> {
 
     /// Writes each result as JSON.
     public static <T> SocketSink<T> json(String host, int port) {
-        return new SocketSink<>(new SocketPeer(host, port, false), JsonLines::encoder);
+        return new SocketSink<>(SocketPeer.onLoopback(host, port), JsonLines::encoder);
     }
 
     /// Writes each result's `toString()`, with line ends in it as `\n` and `\r`.
     public static <T> SocketSink<T> text(String host, int port) {
-        return new SocketSink<>(new SocketPeer(host, port, false), _ -> LineEncoder.text());
+        return new SocketSink<>(SocketPeer.onLoopback(host, port), _ -> LineEncoder.text());
     }
 
     /// Allows a host other than loopback. Anyone on the network path can then read and change the results.

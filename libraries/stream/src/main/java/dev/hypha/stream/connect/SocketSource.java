@@ -21,12 +21,12 @@ public final class SocketSource<T> implements Source<T> {
 
     /// Reads each line as JSON.
     public static <T> SocketSource<T> json(String host, int port) {
-        return new SocketSource<>(new SocketPeer(host, port, false), JsonDecoder::new);
+        return new SocketSource<>(SocketPeer.onLoopback(host, port), JsonDecoder::new);
     }
 
     /// Reads each line as a string.
     public static SocketSource<String> text(String host, int port) {
-        return new SocketSource<>(new SocketPeer(host, port, false), LineDecoder::text);
+        return new SocketSource<>(SocketPeer.onLoopback(host, port), LineDecoder::text);
     }
 
     /// Allows a host other than loopback. Anyone on the network path can then read and change the events.

@@ -39,7 +39,7 @@ final class Execution {
         this.checkpointAt = now;
         this.changed = point.base().moment().round();
         this.last = new Barrier(
-                new Round(changed, now, clock.time(), clock.latestEvent(), new Round.Pace(0, false, false), 0, 0),
+                Round.idle(changed, now, clock.time(), clock.latestEvent()),
                 List.of());
     }
 

@@ -116,7 +116,7 @@ final class Cursor<T> implements Source.Partition<T> {
             try (OpenFile file = seen.open()) {
                 if (head.refusal().isPresent()) {
                     out.broken(Broken.of(seen.name(), head.refusal().get(), file.read(0, Lines.SAMPLE)));
-                    mark = new Mark(mark.group(), limit, Mark.checkOf(head.hash(), file, limit), false, false);
+                    mark = Mark.at(mark.group(), limit, Mark.checkOf(head.hash(), file, limit));
                     searched = limit;
                 }
                 for (int length = CHUNK; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {

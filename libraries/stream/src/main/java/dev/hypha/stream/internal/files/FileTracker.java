@@ -150,7 +150,7 @@ final class FileTracker<T> {
                     return Optional.empty();
                 }
                 int check = Mark.checkOf(head.hash(), file, head.start());
-                mark = Optional.of(new Mark(group.get(), head.start(), check, false, false));
+                mark = Optional.of(Mark.at(group.get(), head.start(), check));
             }
             if (mark.isPresent()) {
                 return Optional.of(new Cursor<>(seen, head, mark.get(), settings.follows()));

@@ -22,6 +22,11 @@ record Mark(int group, long offset, int check, boolean isInLongLine, boolean isL
     private static final int GROUP_BITS = 20;
     private static final int VERSION = 1;
 
+    /// The mark of an offset between two lines.
+    static Mark at(int group, long offset, int check) {
+        return new Mark(group, offset, check, false, false);
+    }
+
     static int groupOf(long hash) {
         return (int) (hash >>> (Long.SIZE - GROUP_BITS));
     }

@@ -30,7 +30,12 @@ public record Job(
     /// @param duplicatesFrom the checkpoint from which the job may continue although later results were published,
     ///     or 0
     public record Resume(String savepoint, String submission, Set<String> dropped, long duplicatesFrom) {
-        public static final Resume PLAIN = new Resume("", "", Set.of(), 0);
+        public static final Resume PLAIN = dropping(Set.of());
+
+        /// Continues from the job's own checkpoint, and may drop the states with these names.
+        public static Resume dropping(Set<String> dropped) {
+            return new Resume("", "", dropped, 0);
+        }
     }
 
     public boolean isExactlyOnce() {

@@ -61,7 +61,7 @@ public final class Simulator implements AutoCloseable {
                 Duration.ofSeconds(5),
                 state,
                 Optional.empty(),
-                new Job.Resume("", "", dropped, 0));
+                Job.Resume.dropping(dropped));
     }
 
     private void startDriver() {

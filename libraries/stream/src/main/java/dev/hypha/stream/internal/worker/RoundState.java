@@ -10,7 +10,7 @@ final class RoundState {
     final WorkerContext context;
     final StateStore store;
     final List<Outbox> outboxes = new ArrayList<>();
-    Round round = new Round(0, 0, Long.MIN_VALUE, Long.MIN_VALUE, new Round.Pace(0, false, false), 0, 0);
+    Round round = Round.NONE;
 
     /// The latest event time in the current read of a partition.
     long observed;
