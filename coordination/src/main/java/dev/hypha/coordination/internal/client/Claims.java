@@ -91,6 +91,7 @@ public final class Claims {
             claim.close();
             return result instanceof Result.Behind ? result : Result.GONE;
         } catch (InterruptedException | RuntimeException e) {
+            // The group may have queued or granted the claim although no answer has come.
             var unusedReply = claim.release();
             throw e;
         }

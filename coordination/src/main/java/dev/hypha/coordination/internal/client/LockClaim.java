@@ -103,6 +103,7 @@ final class LockClaim implements Hold {
                     synchronized (this) {
                         renewing = false;
                         boolean confirmed = result instanceof Result.Granted || result instanceof Result.Behind;
+                        // A late confirmation must not make a hold valid again after its holder may have seen it end.
                         if (confirmed && (state == State.WAITING || valid()) && sentAt - confirmedAt > 0) {
                             confirmedAt = sentAt;
                         }

@@ -206,6 +206,7 @@ public final class Router {
             if (groups > 0) {
                 session = sessions.computeIfAbsent(group.applyAsInt(groups), GroupSession::new);
                 if (action instanceof Request.Propose(var _, Command command, boolean votes)) {
+                    // The command is numbered only once, so the group takes all its attempts for one.
                     action = new Request.Propose(session.begin(), command, votes);
                 }
             }

@@ -104,6 +104,7 @@ final class Founding {
     }
 
     private Optional<BootstrapConfig> choose(SortedMap<String, Optional<BootstrapConfig>> drafts, boolean complete) {
+        // A node that has not answered may belong to a cluster that exists already.
         if (!complete || missing(drafts.keySet()).isPresent()) {
             return Optional.empty();
         }

@@ -35,6 +35,7 @@ record GroupPlacement(int replicas, Map<String, String> live, Set<String> awaite
 
     /// The members that a group should have.
     List<String> target(int group) {
+        // The hash is that of the node's name, so a node that has lost its folder gets the same groups again.
         List<String> ranked = live.keySet().stream()
                 .filter(member -> !retired.contains(member))
                 .sorted(Comparator.comparingLong((String member) -> Spaces.scramble(((long) group << 32)

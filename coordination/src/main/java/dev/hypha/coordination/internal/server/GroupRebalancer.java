@@ -78,6 +78,7 @@ final class GroupRebalancer {
             if (plan(hosted, retired).isPresent()
                     || !formerMembers(hosted.number(), hosted.group().state()).isEmpty()) {
                 try (Hold _ = coordination.lock(MOVES, MOVES_TTL, MOVES_TTL)) {
+                    // Another group may have moved while this one waited for the lock, so the move is planned again.
                     reports.refresh();
                     changed |= move(hosted, retired);
                 } catch (ExecutionException e) {
@@ -128,6 +129,7 @@ final class GroupRebalancer {
 
     private static GroupState.Health health(Reply.Report report, HostedGroup hosted) {
         Reply.@Nullable ReplicaReport replica = report.replicas().get(hosted.number());
+        // A member without a replica has lost its data, so it is removed and added again like a withdrawn one.
         return replica == null ? GroupState.Health.WITHDRAWN : replica.state().health();
     }
 
@@ -142,10 +144,13 @@ final class GroupRebalancer {
 
     private boolean move(HostedGroup hosted, Set<String> retired) throws InterruptedException, ExecutionException {
         GroupState state = hosted.group().state();
+        // A later leader may undo a change of members that is not committed, and would then need the replica that this
+        // one deletes as a former member's.
         if (!hosted.group().leading().equals(OptionalLong.of(state.leadership().term()))
                 || state.log().committed() < state.log().membersIndex()) {
             return false;
         }
+        // A deposed leader may not know it yet, and would delete the replicas that its successor has added.
         hosted.group().confirmLeadership(Reads.LINEARIZABLE).get();
         for (String former : formerMembers(hosted.number(), state)) {
             order(hosted, Request.Verb.DROP, former, state);
@@ -155,6 +160,7 @@ final class GroupRebalancer {
         }
         Set<String> members = new TreeSet<>(state.members());
         if (adds) {
+            // The replica must exist first, because the leader sends it the log during the change.
             order(hosted, Request.Verb.HOST, member, state);
             members.add(member);
         } else if (member.equals(replicas.member())) {

@@ -61,6 +61,7 @@ public final class GroupReplica implements Replica<Entry, Result> {
             answers = parked.isEmpty() ? List.of() : wake();
             changed.clear();
         }
+        // Outside the lock, because a completed future runs the code that waits for it.
         answers.forEach(Runnable::run);
         return result;
     }

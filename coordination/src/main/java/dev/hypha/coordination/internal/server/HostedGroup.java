@@ -55,6 +55,7 @@ public final class HostedGroup {
     }
 
     CompletableFuture<Reply> handle(Request.Action action) {
+        // A comparison needs the digest of each replica, so followers answer this query too.
         if (action instanceof Request.Read(Query.DigestOf digest, var _)) {
             return replica.await(digest).thenApply(Reply::of);
         }
@@ -76,6 +77,8 @@ public final class HostedGroup {
             case Request.Read(Query query, Reads reads) ->
                 group.confirmLeadership(reads).handle((_, failure) -> {
                     Result result = replica.evaluate(query);
+                    // The term is checked after the read, so the result is never that of a member that has stepped
+                    // down.
                     return failure != null || !group.leading().equals(term) ? redirect() : Reply.of(result);
                 });
             case Request.Compare() -> comparison.run();
@@ -135,6 +138,7 @@ public final class HostedGroup {
         if (replica.nextExpiry() != Long.MAX_VALUE && expiring.isDone()) {
             OptionalLong term = group.leading();
             if (term.isPresent() && replica.stamp(term.getAsLong()).millis() >= replica.nextExpiry()) {
+                // Claims expire only when an entry is applied, so an idle group needs one.
                 expiring = propose(new Command.Tick());
             }
         }

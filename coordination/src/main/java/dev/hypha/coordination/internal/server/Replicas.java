@@ -142,6 +142,8 @@ final class Replicas implements AutoCloseable {
             hosted.withdraw("it differs from the majority");
             withdrawals.increment();
         } else if (order.verb() == Request.Verb.DROP) {
+            // Until the folder no longer lists the group, it counts as missing, so that a failed deletion does not open
+            // what is left of it.
             open.remove(number);
             missing.add(number);
             engine.delete(Integer.toString(number));

@@ -48,6 +48,7 @@ public final class Sessions {
             sessions.pollFirstEntry();
         }
         session.results().headMap(session.lowest()).clear();
+        // Its result is forgotten if it has run, so running it now could run it twice.
         if (origin.sequence() < session.lowest()) {
             return new Result.Refused(
                     CoordinationException.Kind.UNAVAILABLE, "the command arrived after its sender had stopped waiting");

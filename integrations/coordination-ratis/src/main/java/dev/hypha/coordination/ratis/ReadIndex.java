@@ -108,6 +108,8 @@ final class ReadIndex {
                             : termOf.apply(member))
                     .thenAccept(term -> {
                         if (term.equals(own) && agreeing.add(member) && !round.isDone() && voters.isQuorum(agreeing)) {
+                            // It counts from the questions, because a member may vote for another leader right after
+                            // its answer.
                             lease = new Lease(voters.term(), begunAt);
                             round.complete(voters.term());
                         }

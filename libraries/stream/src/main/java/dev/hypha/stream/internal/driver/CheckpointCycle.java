@@ -91,6 +91,7 @@ final class CheckpointCycle {
                 .map(Checkpoint.Unpublished::output)
                 .collect(Collectors.toSet());
         Map<String, Map<String, String>> shapes = new TreeMap<>();
+        // The earlier layouts stay, because the state may still have records that an earlier program wrote.
         Map<Integer, List<String>> layouts = new TreeMap<>(point.base().layouts());
         job.plan().shapes().forEach((label, shape) -> {
             shapes.put(label, shape.parts());
@@ -99,6 +100,7 @@ final class CheckpointCycle {
         Map<String, Checkpoint.Totals> totals = new TreeMap<>();
         for (Step step : job.plan().steps()) {
             totals.put(step.label(), current.barrier.totals(step, point.base()));
+            // An output without waiting results has no state, so the next program may change or remove it.
             if (step.work() instanceof Step.Write && !unpublished.contains(step.label())) {
                 shapes.remove(step.label());
             }

@@ -124,6 +124,7 @@ public final class Driver {
             return RETRY;
         }
         monitor.enter(lost == null ? Phase.STARTING : Phase.RECOVERING);
+        // The lost execution may still commit a checkpoint, and the next one must continue from it.
         if (lost != null && lost.checkpoints.isCommitting()) {
             return RETRY;
         }
@@ -144,6 +145,7 @@ public final class Driver {
 
     private Duration advance(Execution current) throws InterruptedException {
         DriverOrder wanted = order;
+        // Without checkpoints a move starts the job again, which more workers are not worth.
         move = move.or(() -> workerGroup.reasonToMove(job.store().isPresent()));
         boolean isStopping = wanted != DriverOrder.GO || current.isExhausted() || move.isPresent();
         if (wanted == DriverOrder.CANCEL && isStopOverdue(current)) {

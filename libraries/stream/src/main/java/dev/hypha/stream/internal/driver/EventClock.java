@@ -64,6 +64,7 @@ final class EventClock {
             if (input.isTimed()) {
                 overall = overall.max(new Latest(allowed(input, newest), newest.seenAt()));
             } else if (report.supply() == Supply.CAUGHT_UP) {
+                // It has no time to advance by, so it holds event time back only until it is first read to its end.
                 loaded.add(input);
             }
             if (report.supply() != Supply.ENDED) {

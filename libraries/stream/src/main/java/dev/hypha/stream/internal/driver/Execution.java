@@ -73,6 +73,7 @@ final class Execution {
         int millis = reads ? (int) Math.clamp(BARRIERS_PER_ROUND * barrierMillis, READ_MILLIS_MIN, READ_MILLIS_MAX) : 0;
         long number = last.round().number() + 1;
         changed = fires ? number : changed;
+        // A new checkpoint would hide that a sink is ahead of the restored one, so none is made until that is checked.
         boolean takes = job.store().isPresent()
                 && checkpoints.isIdle()
                 && flow != Report.Flow.VERIFYING
@@ -96,6 +97,7 @@ final class Execution {
         if (isStopping) {
             return !isStored() || (last.waiting() == 0 && !isSettled());
         }
+        // The distance counts in both directions, because the clock may be set back.
         return isCheckpointWanted
                 || Math.abs(now - checkpointAt) >= job.interval().toMillis()
                 || last.reports().stream().anyMatch(Report::wantsCheckpoint);
@@ -107,6 +109,7 @@ final class Execution {
             clock.observe(barrier);
         }
         checkpoints.observe(barrier, clock);
+        // The rounds after the end do not fire, so it must be remembered.
         isExhausted |= clock.hasEnded() && hasFired();
         double worked = (double) barrier.reports().stream()
                         .mapToLong(Report::nanos)

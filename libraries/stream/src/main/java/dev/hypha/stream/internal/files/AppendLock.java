@@ -42,6 +42,7 @@ final class AppendLock implements Closeable {
         boolean isTaken = false;
         try {
             lock = new AppendLock(folder, name);
+            // The last holder may have deleted the lock file since it was opened here.
             isTaken = lock.channel.tryLock() != null && Files.exists(lock.path);
             return isTaken ? Optional.of(lock) : Optional.empty();
         } finally {

@@ -97,6 +97,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
         if (results.iterator().hasNext()) {
             write(next.in(own, DRAFT), results);
         }
+        // Another writer may rename the marker first, even to a lower number than this one.
         while (last.number < number) {
             move(last.in(own, MARKER), next.in(own, MARKER));
             last = settle();
@@ -122,6 +123,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
                 .max(Comparator.comparingLong(CommitName::number))
                 .orElseThrow(() -> new IOException(own + " has no marker; if it was deleted, delete this folder too"));
         if (Files.exists(last.in(own, DRAFT))) {
+            // The marker must be on disk before its results show, or they are published again after a power failure.
             SinkFolder.sync(own);
             move(
                     last.in(own, DRAFT),

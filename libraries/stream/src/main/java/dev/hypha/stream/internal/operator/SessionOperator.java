@@ -91,6 +91,7 @@ final class SessionOperator extends KeyedOperator {
     private void store(byte[] key, long from, long to) {
         long start = from;
         long end = to;
+        // Sessions are stored by their ends, and one that ends at this start does not overlap it.
         byte[] first = stored(key, from + 1);
         byte[] last = stored(key, Long.MAX_VALUE);
         for (var entry = context.store().first(first, last);

@@ -103,6 +103,7 @@ final class WindowOperator extends KeyedOperator {
                 if (!context.hasRoom()) {
                     return false;
                 }
+                // A result has the window's last millisecond, because the end itself belongs to the next window.
                 blocks.aggregate(
                         partition,
                         end,

@@ -89,6 +89,7 @@ public record Archive(CheckpointStore store, String scope) {
         if (!create(checkpoint) || numbers().getFirst() != checkpoint.number()) {
             return false;
         }
+        // The previous checkpoint stays, for the case that this one is damaged.
         Set<CheckpointKey> needed = new HashSet<>();
         for (Checkpoint kept : List.of(checkpoint, previous)) {
             needed.add(new CheckpointKey(kept.number() == 0 ? scope : kept.scope(), kept.number(), MANIFEST));
@@ -126,6 +127,7 @@ public record Archive(CheckpointStore store, String scope) {
                 }
             } catch (CheckpointException e) {
                 target.deleteAll();
+                // If the checkpoint is gone, the running job has replaced it during the copy, and nothing is damaged.
                 if (numbers().contains(number)) {
                     throw e;
                 } else if (attempt == COPY_ATTEMPTS) {
@@ -141,6 +143,7 @@ public record Archive(CheckpointStore store, String scope) {
     /// Deletes everything, and returns whether there was anything.
     public boolean deleteAll() {
         List<CheckpointKey> keys = store.list(scope);
+        // Manifests go first, so that an interrupted deletion leaves no checkpoint without its chunks.
         store.delete(keys.stream().filter(key -> key.part().equals(MANIFEST)).toList());
         store.delete(keys);
         return !keys.isEmpty();

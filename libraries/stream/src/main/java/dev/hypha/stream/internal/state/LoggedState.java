@@ -22,6 +22,7 @@ public final class LoggedState implements StateStore {
     private final ByteWriter block = new ByteWriter();
     private final List<byte[]> log = new ArrayList<>();
     private long logBytes;
+    /// The first checkpoint is a full copy, because the restored chunks may have the keys of other workers.
     private boolean needsCopy = true;
     private int logs;
 

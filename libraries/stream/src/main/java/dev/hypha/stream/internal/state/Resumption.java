@@ -92,6 +92,7 @@ public final class Resumption {
         if (own.number() != newest && !archive().numbers().equals(numbers)) {
             return find(random); // a running driver has replaced them meanwhile
         }
+        // A savepoint applies once for each submission, so that a recovery continues from the job's own checkpoints.
         String origin = job.resume().savepoint() + "@" + job.resume().submission();
         boolean fromSavepoint =
                 !job.resume().savepoint().isEmpty() && !own.history().origin().equals(origin);
@@ -109,6 +110,8 @@ public final class Resumption {
                 throw needsConsent(reason + ", and its results may be published", base);
             }
         }
+        // A job that goes back gets a new history, because the markers of its old lanes could make sinks ignore its
+        // results.
         boolean continues = base.number() > 0 && !fromSavepoint && !consents && own.number() == newest;
         return new Point(
                 base,

@@ -143,6 +143,7 @@ final class InputReader implements Emitter<Object>, Closeable {
                 backlog.add(state);
             }
         }
+        // A source that is unavailable may not have listed all partitions yet, so their stored times are kept.
         if (partitions.values().stream().noneMatch(state -> state.supply == Supply.UNAVAILABLE)) {
             restored.clear();
         }
@@ -163,6 +164,7 @@ final class InputReader implements Emitter<Object>, Closeable {
         PartitionState state = backlog.poll();
         if (state != null) {
             state.read();
+            // If the round ends here, the next one begins with the others, so that none starves.
             partitions.putLast(state.partition.id(), state);
             if (state.supply == Supply.MORE) {
                 backlog.add(state);

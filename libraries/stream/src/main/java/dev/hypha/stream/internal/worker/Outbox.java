@@ -65,6 +65,7 @@ final class Outbox implements Operator, Closeable {
         return history + "." + step.name() + "." + worker;
     }
 
+    /// Gives each lane exactly one owner, also a lane of an execution that had more workers.
     private boolean owns(String other) {
         return Integer.parseInt(other.substring(other.lastIndexOf('.') + 1)) % context.workers() == context.worker();
     }
@@ -93,6 +94,8 @@ final class Outbox implements Operator, Closeable {
     /// Ends a round, and lets the sink publish what it may.
     Report.OfOutput end(Round round) {
         boolean isExact = context.job().isExactlyOnce();
+        // A sink's marker is the number of a checkpoint, so exactly once makes one batch for each; at least once lets
+        // results collect while the sink is behind.
         if (count > 0
                 && (round.checkpoint() > 0 || (!isExact && publisher.waiting().size() < 2))) {
             blocks.add(block.take());

@@ -90,6 +90,7 @@ final class Publisher {
         }
     }
 
+    /// Results wait for the commit of their checkpoint, because a recovery before it would make them again.
     private boolean isDue() {
         SinkBatch next = batches.peek();
         return next != null && next.number <= committed;
@@ -101,6 +102,7 @@ final class Publisher {
             while (isDue() && !isClosed) {
                 calledAt = now;
                 publish(batches.element());
+                // Only now, so that a checkpoint during the call still has the batch.
                 batches.remove();
                 trouble = "";
             }
@@ -110,6 +112,7 @@ final class Publisher {
             trouble = JobJournal.cut(e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString());
             retryAt = now + pause;
             pause = Math.min(PAUSE_MAX, 2 * pause);
+            // The call may have taken effect, which only a new writer can find out from the marker.
             closeWriters();
         } catch (RuntimeException | Error e) {
             failure = isClosed ? null : ExecutionFailure.of("the sink of the " + step.label(), e);

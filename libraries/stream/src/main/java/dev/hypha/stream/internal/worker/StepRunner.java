@@ -67,6 +67,7 @@ final class StepRunner implements StepContext {
 
     /// Runs work, and passes on all that it emits. Its time and its failures are attributed to this step.
     void perform(Work work) {
+        // The following steps run within this call, so the time that they count is subtracted.
         long before = roundState.nanos() - roundState.spentNanos;
         try {
             work.run();

@@ -76,6 +76,7 @@ public final class Worker implements AutoCloseable {
                 .map(Step::stateId)
                 .collect(Collectors.toSet());
         List<Checkpoint.Share> shares = context.base().shares();
+        // With another number of workers, partitions have other owners, so any share may have keys of this one.
         for (Checkpoint.Share share : shares.size() == context.workers() ? List.of(shares.get(context.worker())) : shares) {
             for (Checkpoint.Chunk chunk : share.state()) {
                 state.restore(
@@ -97,6 +98,7 @@ public final class Worker implements AutoCloseable {
             case Step.Keep keep -> {
                 runner.operate(keep.blueprint().create(runner));
                 stages.add(runner);
+                // All workers advance a step together, so the first share has its event time for all.
                 if (context.restores(step)) {
                     runner.keyed()
                             .advance(context.base()
@@ -141,6 +143,7 @@ public final class Worker implements AutoCloseable {
     public void read(Round round) {
         begun = roundState.nanos();
         roundState.round = round;
+        // A round that may not fire counts as unfinished, which keeps the event time of all steps where it is.
         isUnfinished = !round.pace().fires();
         if (round.pace().readMillis() > 0) {
             roundState.allow(round.pace().readMillis());
@@ -160,6 +163,7 @@ public final class Worker implements AutoCloseable {
     /// The mail of a stage for each worker, including this one.
     public List<byte[]> send(int stage) {
         StepRunner runner = stages.get(stage);
+        // Partial results are only stored by their owners, so all are sent before a checkpoint.
         runner.perform(
                 () -> runner.keyed().flush(roundState.round.checkpoint() > 0 ? Long.MAX_VALUE : roundState.round.eventTime()));
         return IntStream.range(0, context.workers())
@@ -187,6 +191,7 @@ public final class Worker implements AutoCloseable {
 
     /// Ends a round.
     public Report end() {
+        // The outboxes end first, so that the checkpoint has this round's results.
         List<Report.OfOutput> outputs =
                 roundState.outboxes.stream().map(outbox -> outbox.end(roundState.round)).toList();
         if (roundState.round.checkpoint() > 0) {
