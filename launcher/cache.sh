@@ -36,7 +36,7 @@ use_cache() {
         [[ -r "$entry" ]] || return 1
     done
     OWN_CLASS_PATH="$jars"
-    # A JVM that cannot use the cache, for example with another collector, does without it. The property is for
+    # A JVM that cannot use the cache, for example with another collector, runs without it. The property is for
     # programs that start more JVMs.
     JVM_OPTIONS+=("-XX:AOTCache=$cache" '-Xlog:aot*=off' '-Xlog:cds*=off' "-Dhypha.aot.cache=$cache")
 }
