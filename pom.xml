@@ -443,6 +443,18 @@
                 <packages>dev.hypha.text:dev.hypha.graph:dev.hypha.graph.algorithms</packages>
               </group>
               <group>
+                <title>Streams</title>
+                <packages>dev.hypha.stream:dev.hypha.stream.connect:dev.hypha.stream.jdbc:dev.hypha.stream.kafka:dev.hypha.stream.rocksdb</packages>
+              </group>
+              <group>
+                <title>Coordination</title>
+                <packages>dev.hypha.coordination:dev.hypha.coordination.ratis</packages>
+              </group>
+              <group>
+                <title>Rollouts</title>
+                <packages>dev.hypha.rollout</packages>
+              </group>
+              <group>
                 <title>Security</title>
                 <packages>dev.hypha.security*</packages>
               </group>
