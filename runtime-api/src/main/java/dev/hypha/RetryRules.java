@@ -46,7 +46,7 @@ public final class RetryRules {
     /// that have one of them as a cause.
     ///
     /// The caller compares names: the node that ran the function sends the name of the exception's class and
-    /// those of its superclasses. A node of `02c6289` sends only the name of the class itself: there
+    /// those of its superclasses. A node of the first release sends only the name of the class itself: there
     /// `IOException.class` does not cover a `FileNotFoundException`.
     ///
     /// @param types classes of exceptions, at least one

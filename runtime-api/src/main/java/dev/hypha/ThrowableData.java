@@ -63,8 +63,8 @@ public record ThrowableData(
 
     /// The names of the classes that its class extends.
     ///
-    /// @return the nearest first, [Throwable] last; empty if it comes from a node of `02c6289`, which does not
-    ///     send them
+    /// @return the nearest first, [Throwable] last; empty if it comes from a node of the first release, which does
+    ///     not send them
     public List<String> superclasses() {
         return NotedFrames.superclasses(frames);
     }
@@ -97,7 +97,8 @@ public record ThrowableData(
     /// Whether it, or one of its causes, is the [CallFailedException] of a call that was given up: it was tried
     /// as often as its own policy allows, or its failure was excepted from retries.
     ///
-    /// @return true if one is; false if that call was made on a node of `02c6289`, which does not send this
+    /// @return true if one is; false if that call was made on a node of the first release, which does not
+    ///     send this
     public boolean isGivenUp() {
         return NotedFrames.isGivenUp(frames)
                 || (cause.isPresent() && cause.get().isGivenUp());

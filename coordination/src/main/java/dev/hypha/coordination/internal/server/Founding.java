@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides when nodes with empty folders found a cluster. Not thread safe.
 ///
-/// A node that sees a stored [BootstrapConfig] adopts it. Otherwise the node with the lowest id drafts one, once it sees
-/// enough others. Each node agrees to one draft at a time, and the proposer stores it only when all founders agree.
-/// So two sets of founders that share a node cannot both succeed.
+/// A node that sees a stored [BootstrapConfig] adopts it. Otherwise the node with the lowest id drafts one, once it
+/// sees enough others. Each node agrees to one draft at a time, and the proposer stores it only when all founders
+/// agree. So two sets of founders that share a node cannot both succeed.
 final class Founding {
     /// A proposer withdraws its draft after this time.
     private static final long DRAFT_NANOS = Duration.ofSeconds(5).toNanos();

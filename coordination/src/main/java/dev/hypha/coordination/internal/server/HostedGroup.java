@@ -77,8 +77,7 @@ public final class HostedGroup {
             case Request.Read(Query query, Reads reads) ->
                 group.confirmLeadership(reads).handle((_, failure) -> {
                     Result result = replica.evaluate(query);
-                    // The term is checked after the read, so the result is never that of a member that has stepped
-                    // down.
+                    // The term is checked after the read, because this member may have stepped down meanwhile.
                     return failure != null || !group.leading().equals(term) ? redirect() : Reply.of(result);
                 });
             case Request.Compare() -> comparison.run();
