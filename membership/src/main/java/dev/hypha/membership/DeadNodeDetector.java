@@ -120,7 +120,8 @@ final class DeadNodeDetector {
     private void declareDead(Row row, long nowMillis) {
         table.move(row, Status.DEAD);
         row.endedAtMillis = nowMillis;
-        gossipQueue.add(row.id(), PacketWriter.row(row, Status.DEAD, table.self().id()));
+        gossipQueue.add(
+                row.id(), PacketWriter.row(row, Status.DEAD, table.self().id()));
         table.publish(row);
     }
 

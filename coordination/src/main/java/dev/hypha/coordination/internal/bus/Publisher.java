@@ -82,7 +82,8 @@ final class Publisher {
         Map<Long, OutgoingEvents> gone = new HashMap<>(outgoingEvents);
         for (SubscriberTable.Reachable each : now) {
             gone.remove(each.subscriber().id());
-            outgoingEvents.computeIfAbsent(each.subscriber().id(), _ -> new OutgoingEvents(self, each))
+            outgoingEvents
+                    .computeIfAbsent(each.subscriber().id(), _ -> new OutgoingEvents(self, each))
                     .update(each);
         }
         gone.values().forEach(outgoing -> dropped += outgoing.waiting());
@@ -98,7 +99,9 @@ final class Publisher {
 
     synchronized void tick(long now, SubscriberTable table) {
         update(table);
-        outgoingEvents.values().forEach(outgoing -> outgoing.resend(now, event -> sender.accept(outgoing.via(), event)));
+        outgoingEvents
+                .values()
+                .forEach(outgoing -> outgoing.resend(now, event -> sender.accept(outgoing.via(), event)));
     }
 
     synchronized TopicStatistics statistics() {
@@ -107,6 +110,8 @@ final class Publisher {
                 published,
                 delivered,
                 dropped,
-                outgoingEvents.values().stream().mapToLong(OutgoingEvents::waiting).sum());
+                outgoingEvents.values().stream()
+                        .mapToLong(OutgoingEvents::waiting)
+                        .sum());
     }
 }

@@ -245,7 +245,8 @@ public final class Router {
         private synchronized String explain() {
             String within = " within " + timeout.toMillis() + " ms: ";
             if (session != null && attempts > 0) {
-                return "no leader of group " + session.group + " answered" + within + String.join("; ", troubles.values())
+                return "no leader of group " + session.group + " answered" + within
+                        + String.join("; ", troubles.values())
                         + ". A majority of its members must run; see 'hypha coordination status'"
                         + (action instanceof Request.Propose ? ". The change may still take effect" : "");
             }

@@ -120,7 +120,8 @@ public final class ClusterServer implements Server {
     /// Repeats a round, sooner if it returns true.
     private void repeat(Callable<Boolean> round) {
         String failure = "";
-        Duration idlePause = Collections.max(List.of(IDLE_PAUSE, IDLE_PAUSE_PER_GROUP.multipliedBy(settings.number("groups"))));
+        Duration idlePause =
+                Collections.max(List.of(IDLE_PAUSE, IDLE_PAUSE_PER_GROUP.multipliedBy(settings.number("groups"))));
         repeating.add(Thread.currentThread());
         while (!threads.isShutdown()) {
             boolean isBusy = false;

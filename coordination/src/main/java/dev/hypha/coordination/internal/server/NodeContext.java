@@ -61,8 +61,7 @@ record NodeContext(String member, Path folder, CoordinationSettings settings, Ex
 
     @Override
     public CompletableFuture<OptionalLong> termOf(String other, String group) {
-        Request request =
-                new Request.ToGroup(Integer.parseInt(group), Request.Order.askingForTerm(other));
+        Request request = new Request.ToGroup(Integer.parseInt(group), Request.Order.askingForTerm(other));
         return exchange.ask(EngineContext.nodeOf(other), request, Duration.ofSeconds(1))
                 .thenApply(
                         reply -> reply instanceof Reply.Term(long term) ? OptionalLong.of(term) : OptionalLong.empty());

@@ -109,8 +109,10 @@ final class Replicas implements AutoCloseable {
         if (!closed) {
             folder.update(
                     bootstrap,
-                    origins -> origins.replaceAll((number, origin) ->
-                            origin == ReplicaOrigin.TO_FOUND && engine.isStored(number.toString()) ? ReplicaOrigin.FOUNDED : origin));
+                    origins -> origins.replaceAll(
+                            (number, origin) -> origin == ReplicaOrigin.TO_FOUND && engine.isStored(number.toString())
+                                    ? ReplicaOrigin.FOUNDED
+                                    : origin));
         }
     }
 

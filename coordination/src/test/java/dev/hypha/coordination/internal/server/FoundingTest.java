@@ -28,7 +28,10 @@ class FoundingTest {
                 nodes.put(
                         name,
                         new Founding(
-                                name, Set.of(), 3, founders -> new BootstrapConfig(random.nextLong(), founders, List.of())));
+                                name,
+                                Set.of(),
+                                3,
+                                founders -> new BootstrapConfig(random.nextLong(), founders, List.of())));
                 seen.put(name, new HashMap<>());
             }
             for (long step = 0; step < 5000 && stored.size() < names.size(); step++) {

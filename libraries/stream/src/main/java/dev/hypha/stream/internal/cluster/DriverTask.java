@@ -90,7 +90,8 @@ public final class DriverTask {
                     driver.progress());
         } catch (RuntimeException | Error e) {
             ExecutionFailure failure = ExecutionFailure.of("the driver on " + task.node(), e);
-            if (failure.why() == ExecutionFailure.Cause.LOST || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
+            if (failure.why() == ExecutionFailure.Cause.LOST
+                    || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
                 throw e; // the master starts another driver
             }
             StreamPlan.Ending plain = plan.ended(JobState.FAILED, failure.getMessage());

@@ -39,8 +39,7 @@ public final class Driver {
     ///
     /// @param background commits checkpoints
     /// @param log receives the lines of the job's log
-    public record Environment(
-            InstantSource clock, RandomGenerator random, Executor background, Consumer<String> log) {}
+    public record Environment(InstantSource clock, RandomGenerator random, Executor background, Consumer<String> log) {}
 
     private final Job job;
     private final WorkerGroup workerGroup;
@@ -149,8 +148,8 @@ public final class Driver {
         move = move.or(() -> workerGroup.reasonToMove(job.store().isPresent()));
         boolean isStopping = wanted != DriverOrder.GO || current.isExhausted() || move.isPresent();
         if (wanted == DriverOrder.CANCEL && isStopOverdue(current)) {
-            environment.log.accept("stops without waiting longer; " + current.last().waiting()
-                    + " results are not published until the job is resumed");
+            environment.log.accept("stops without waiting longer; "
+                    + current.last().waiting() + " results are not published until the job is resumed");
             monitor.enter(Phase.STOPPED);
             return Duration.ZERO;
         }

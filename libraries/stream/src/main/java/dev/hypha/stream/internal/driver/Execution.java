@@ -38,9 +38,7 @@ final class Execution {
         this.begun = now;
         this.checkpointAt = now;
         this.changed = point.base().moment().round();
-        this.last = new Barrier(
-                Round.idle(changed, now, clock.time(), clock.latestEvent()),
-                List.of());
+        this.last = new Barrier(Round.idle(changed, now, clock.time(), clock.latestEvent()), List.of());
     }
 
     Barrier last() {
@@ -155,7 +153,9 @@ final class Execution {
                 && (last.hasBacklog() || !last.hasRead() || last.isUnfinished() || clock.hasEnded());
         long period = isBusy
                 ? 0
-                : last.hasRead() ? READ_MILLIS_MIN : isStopping && isSettled() ? 4 * READ_MILLIS_MAX : READ_MILLIS_MIN / 4;
+                : last.hasRead()
+                        ? READ_MILLIS_MIN
+                        : isStopping && isSettled() ? 4 * READ_MILLIS_MAX : READ_MILLIS_MIN / 4;
         return Duration.ofMillis(Math.clamp(last.round().now() + period - now, 0, period));
     }
 }

@@ -35,7 +35,8 @@ public final class Replies {
                     return Optional.empty();
                 }
                 case WorkerLoop.Finished(int worker, Report report) -> reports.put(worker, report);
-                case WorkerLoop.Failed(ExecutionFailure.Cause why, String message) -> throw new ExecutionFailure(why, message);
+                case WorkerLoop.Failed(ExecutionFailure.Cause why, String message) ->
+                    throw new ExecutionFailure(why, message);
             }
         }
         List<Report> all = List.copyOf(reports.values());

@@ -187,6 +187,7 @@ final class FileTracker<T> {
 
     byte[] position(Predicate<Cursor<T>> isListed) {
         return Mark.write(Stream.concat(
-                unclaimed.marks(), cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
+                unclaimed.marks(),
+                cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
     }
 }

@@ -124,8 +124,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
                 .filter(cursor -> cursor.hasBacklog() && !listed.containsKey(cursor))
                 .forEach(waiting::add);
         emptyBefore = empty;
-        empty = tracker
-                .empty()
+        empty = tracker.empty()
                 .filter(file -> settings.follows()
                         && context.owns(file.path().getFileName().toString().hashCode()))
                 .map(FileStat::name)

@@ -6,8 +6,8 @@ import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
-import dev.hypha.stream.internal.worker.WorkerContext;
 import dev.hypha.stream.internal.worker.Worker;
+import dev.hypha.stream.internal.worker.WorkerContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,8 @@ final class SimulatedWorkerGroup implements WorkerGroup {
         starting = Optional.empty();
         try {
             for (int count = random.nextInt(1, 5); workers.size() < count; ) {
-                workers.add(Worker.open(new WorkerContext(job, launch, workers.size(), count, background, this::nanos)));
+                workers.add(
+                        Worker.open(new WorkerContext(job, launch, workers.size(), count, background, this::nanos)));
             }
         } catch (IOException | RuntimeException e) {
             throw ExecutionFailure.of("worker " + workers.size(), e);

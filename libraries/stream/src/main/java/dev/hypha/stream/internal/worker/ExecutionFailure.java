@@ -45,7 +45,8 @@ public final class ExecutionFailure extends RuntimeException {
             case StreamException _ -> new ExecutionFailure(Cause.FATAL, message);
             case CheckpointException e
             when e.kind() == CheckpointException.Kind.CORRUPT -> new ExecutionFailure(Cause.DAMAGED, message);
-            case CheckpointException e -> new ExecutionFailure(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
+            case CheckpointException e ->
+                new ExecutionFailure(StorePatience.isLoss(e) ? Cause.LOST : Cause.FATAL, message);
             case IOException _, UncheckedIOException _, ChannelException _ ->
                 new ExecutionFailure(Cause.LOST, where + ": " + failure);
             case OutOfMemoryError _ ->

@@ -121,9 +121,8 @@ final class Outbox implements Operator, Closeable {
     /// Captures the waiting results. The function stores them, on any thread.
     Function<ChunkWriter, List<Checkpoint.Unpublished>> capture() {
         List<SinkBatch> batches = sealed;
-        return chunks -> batches.stream()
-                .map(batch -> batch.store(step.label(), chunks))
-                .toList();
+        return chunks ->
+                batches.stream().map(batch -> batch.store(step.label(), chunks)).toList();
     }
 
     @Override

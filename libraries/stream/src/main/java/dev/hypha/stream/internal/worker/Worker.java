@@ -77,7 +77,8 @@ public final class Worker implements AutoCloseable {
                 .collect(Collectors.toSet());
         List<Checkpoint.Share> shares = context.base().shares();
         // With another number of workers, partitions have other owners, so any share may have keys of this one.
-        for (Checkpoint.Share share : shares.size() == context.workers() ? List.of(shares.get(context.worker())) : shares) {
+        for (Checkpoint.Share share :
+                shares.size() == context.workers() ? List.of(shares.get(context.worker())) : shares) {
             for (Checkpoint.Chunk chunk : share.state()) {
                 state.restore(
                         context.read(chunk),
@@ -93,8 +94,7 @@ public final class Worker implements AutoCloseable {
         step.inputs().forEach(input -> runners.get(input).connect(runner));
         switch (step.work()) {
             case Step.Read _, Step.Aside _ -> {}
-            case Step.Transform transform ->
-                runner.operate(transform.operator().apply(runner));
+            case Step.Transform transform -> runner.operate(transform.operator().apply(runner));
             case Step.Keep keep -> {
                 runner.operate(keep.blueprint().create(runner));
                 stages.add(runner);
@@ -129,8 +129,8 @@ public final class Worker implements AutoCloseable {
         positions.keySet().retainAll(context.launch().point().kept());
         for (InputRules rules : context.job().plan().inputs()) {
             StepRunner runner = runners.get(rules.step().index());
-            runner.perform(() ->
-                    inputs.add(new InputReader(rules, runner, roundState, positions.getOrDefault(runner.label(), List.of()))));
+            runner.perform(() -> inputs.add(
+                    new InputReader(rules, runner, roundState, positions.getOrDefault(runner.label(), List.of()))));
         }
     }
 
@@ -164,8 +164,8 @@ public final class Worker implements AutoCloseable {
     public List<byte[]> send(int stage) {
         StepRunner runner = stages.get(stage);
         // Partial results are only stored by their owners, so all are sent before a checkpoint.
-        runner.perform(
-                () -> runner.keyed().flush(roundState.round.checkpoint() > 0 ? Long.MAX_VALUE : roundState.round.eventTime()));
+        runner.perform(() -> runner.keyed()
+                .flush(roundState.round.checkpoint() > 0 ? Long.MAX_VALUE : roundState.round.eventTime()));
         return IntStream.range(0, context.workers())
                 .mapToObj(worker -> runner.takeMail(worker, isUnfinished))
                 .toList();
@@ -192,8 +192,9 @@ public final class Worker implements AutoCloseable {
     /// Ends a round.
     public Report end() {
         // The outboxes end first, so that the checkpoint has this round's results.
-        List<Report.OfOutput> outputs =
-                roundState.outboxes.stream().map(outbox -> outbox.end(roundState.round)).toList();
+        List<Report.OfOutput> outputs = roundState.outboxes.stream()
+                .map(outbox -> outbox.end(roundState.round))
+                .toList();
         if (roundState.round.checkpoint() > 0) {
             storing = new FutureTask<>(capture(roundState.round.checkpoint()));
             context.background().execute(storing);
@@ -218,7 +219,8 @@ public final class Worker implements AutoCloseable {
                         .take())
                 .toList();
         Map<String, Long> eventTimes = stages.stream()
-                .collect(Collectors.toMap(StepRunner::label, stage -> stage.keyed().eventTime()));
+                .collect(Collectors.toMap(
+                        StepRunner::label, stage -> stage.keyed().eventTime()));
         ChunkWriter chunks = new ChunkWriter(
                 Archive.ofJob(context.job().store().orElseThrow(), context.job().name()),
                 number,

@@ -41,7 +41,8 @@ public final class WorkerLoop {
                 .daemon()
                 .name(Thread.currentThread().getName() + "-io-", 0)
                 .factory());
-        try (Worker worker = Worker.open(new WorkerContext(job.get(), launch, number, workers, background, System::nanoTime))) {
+        try (Worker worker =
+                Worker.open(new WorkerContext(job.get(), launch, number, workers, background, System::nanoTime))) {
             while (true) {
                 worker.read(links.nextRound());
                 for (int stage = 0; stage < worker.stages(); stage++) {
