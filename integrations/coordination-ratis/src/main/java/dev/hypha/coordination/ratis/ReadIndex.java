@@ -25,29 +25,31 @@ final class ReadIndex {
     static final long SILENCE_NANOS = Duration.ofMillis(100).toNanos();
     private static final long LEASE_NANOS = Duration.ofMillis(80).toNanos();
 
-    private final Supplier<Optional<Electorate>> electorate;
+    private final Supplier<Optional<Voters>> currentVoters;
     private final Function<String, CompletableFuture<OptionalLong>> termOf;
-    private volatile Lease lease = new Lease(-1, 0);
+    private volatile Lease lease = Lease.NONE;
     private @Nullable CompletableFuture<Long> next;
     private boolean asking;
 
     /// The voters of a leader.
     ///
     /// @param sets each needs a majority; there are two while the members change
-    record Electorate(String leader, long term, List<Set<String>> sets) {
+    record Voters(String leader, long term, List<Set<String>> sets) {
         boolean isQuorum(Set<String> agreeing) {
             return sets.stream()
                     .allMatch(set -> 2 * set.stream().filter(agreeing::contains).count() > set.size());
         }
     }
 
-    private record Lease(long term, long begunAt) {}
+    private record Lease(long term, long begunAt) {
+        static final Lease NONE = new Lease(-1, 0);
+    }
 
     /// Creates the check of one member.
     ///
-    /// @param electorate returns empty if the member does not lead
-    ReadIndex(Supplier<Optional<Electorate>> electorate, Function<String, CompletableFuture<OptionalLong>> termOf) {
-        this.electorate = electorate;
+    /// @param currentVoters returns empty if the member does not lead
+    ReadIndex(Supplier<Optional<Voters>> currentVoters, Function<String, CompletableFuture<OptionalLong>> termOf) {
+        this.currentVoters = currentVoters;
         this.termOf = termOf;
     }
 
@@ -90,7 +92,7 @@ final class ReadIndex {
 
     private void ask(CompletableFuture<Long> round) {
         long begunAt = System.nanoTime();
-        @Nullable Electorate voters = electorate.get().orElse(null);
+        @Nullable Voters voters = currentVoters.get().orElse(null);
         if (voters == null) {
             round.completeExceptionally(new IllegalStateException("this member does not lead"));
             return;
@@ -106,6 +108,8 @@ final class ReadIndex {
                             : termOf.apply(member))
                     .thenAccept(term -> {
                         if (term.equals(own) && agreeing.add(member) && !round.isDone() && voters.isQuorum(agreeing)) {
+                            // It counts from the questions, because a member may vote for another leader right after
+                            // its answer.
                             lease = new Lease(voters.term(), begunAt);
                             round.complete(voters.term());
                         }

@@ -5,7 +5,7 @@ import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Archive;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.state.Resumption;
-import dev.hypha.stream.internal.worker.Breakdown;
+import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Report;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class CheckpointCycle {
         }
         if (commit != null && commit.isDone()) {
             if (commit.state() == Future.State.FAILED) {
-                throw Breakdown.of("the commit of a checkpoint", commit.exceptionNow());
+                throw ExecutionFailure.of("the commit of a checkpoint", commit.exceptionNow());
             }
             last = commit.resultNow();
             committed = last.number();
@@ -91,6 +91,7 @@ final class CheckpointCycle {
                 .map(Checkpoint.Unpublished::output)
                 .collect(Collectors.toSet());
         Map<String, Map<String, String>> shapes = new TreeMap<>();
+        // The earlier layouts stay, because the state may still have records that an earlier program wrote.
         Map<Integer, List<String>> layouts = new TreeMap<>(point.base().layouts());
         job.plan().shapes().forEach((label, shape) -> {
             shapes.put(label, shape.parts());
@@ -99,6 +100,7 @@ final class CheckpointCycle {
         Map<String, Checkpoint.Totals> totals = new TreeMap<>();
         for (Step step : job.plan().steps()) {
             totals.put(step.label(), current.barrier.totals(step, point.base()));
+            // An output without waiting results has no state, so the next program may change or remove it.
             if (step.work() instanceof Step.Write && !unpublished.contains(step.label())) {
                 shapes.remove(step.label());
             }
@@ -114,8 +116,8 @@ final class CheckpointCycle {
                 totals,
                 shares);
         if (!archive.commit(checkpoint, previous)) {
-            throw new Breakdown(
-                    Breakdown.Cause.LOST,
+            throw new ExecutionFailure(
+                    ExecutionFailure.Cause.LOST,
                     "another driver has committed checkpoint " + checkpoint.number() + "; does a second job named '"
                             + job.name() + "' use this store?");
         }
