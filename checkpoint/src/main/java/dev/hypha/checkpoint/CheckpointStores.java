@@ -4,15 +4,16 @@ import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.Services;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Opens stores by the names that configuration files use. Finds the kinds of stores on the class path with
-/// [ServiceLoader].
+/// [java.util.ServiceLoader].
 ///
 /// `memory` and `file` are always available; `rocksdb`, `redis` and `jdbc` come with the artifacts
 /// `checkpoint-rocksdb`, `checkpoint-redis` and `checkpoint-jdbc`.
@@ -48,11 +49,11 @@ public final class CheckpointStores {
     /// @throws CheckpointException if there is no such kind
     public static CheckpointStoreProvider provider(String name) {
         Map<String, CheckpointStoreProvider> providers = new TreeMap<>();
-        // First with Hypha's own class loader, because the context class loader of a pool's thread may not find the
-        // program.
-        ServiceLoader.load(CheckpointStoreProvider.class, CheckpointStoreProvider.class.getClassLoader())
+        // Of two providers with one name, that of a program's own class loader wins, and otherwise the later one.
+        ClassLoader own = CheckpointStoreProvider.class.getClassLoader();
+        Services.load(CheckpointStoreProvider.class).stream()
+                .sorted(Comparator.comparing(each -> !own.equals(each.getClass().getClassLoader())))
                 .forEach(each -> providers.put(each.name(), each));
-        ServiceLoader.load(CheckpointStoreProvider.class).forEach(each -> providers.put(each.name(), each));
         CheckpointStoreProvider provider = providers.get(name);
         if (provider == null) {
             throw new CheckpointException(
@@ -65,7 +66,7 @@ public final class CheckpointStores {
 
     /// Opens stores of the kind `memory`, which has no options.
     public static final class Memory implements CheckpointStoreProvider {
-        /// For [ServiceLoader].
+        /// For [java.util.ServiceLoader].
         public Memory() {}
 
         @Override
@@ -91,7 +92,7 @@ public final class CheckpointStores {
 
     /// Opens stores of the kind `file`. The option `path` names the directory.
     public static final class Files implements CheckpointStoreProvider {
-        /// For [ServiceLoader].
+        /// For [java.util.ServiceLoader].
         public Files() {}
 
         @Override

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.console.internal.access.Authentication;
 import dev.hypha.console.internal.access.Secrets;
-import dev.hypha.security.internal.PlainText;
 import dev.hypha.security.pem.PemFiles;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ public final class Tokens {
 
     private static String text(Path file) {
         try {
-            return new String(PlainText.of(Files.readAllBytes(file)), UTF_8);
+            return new String(TextFiles.utf8(Files.readAllBytes(file)), UTF_8);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "HYP-API-009 the tokens cannot be read: " + FileTrouble.of(e)

@@ -1,6 +1,6 @@
 package dev.hypha.discovery;
 
-import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TextFiles;
 import dev.hypha.spi.internal.TypedPath;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -183,7 +183,7 @@ public final class DiscoverySpec {
     /// cannot be read, the agent refuses the request, and this is reported.
     private static Optional<String> token(Path file) {
         try {
-            String text = new String(PlainText.of(Files.readAllBytes(file)), StandardCharsets.UTF_8);
+            String text = new String(TextFiles.utf8(Files.readAllBytes(file)), StandardCharsets.UTF_8);
             return Optional.of(text.strip()).filter(token -> !token.isEmpty());
         } catch (IOException e) {
             return Optional.empty();

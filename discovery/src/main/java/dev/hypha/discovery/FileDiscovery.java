@@ -1,14 +1,12 @@
 package dev.hypha.discovery;
 
 import dev.hypha.discovery.DiscoveryProblem.Kind;
-import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TextFiles;
 import dev.hypha.transport.Backoff;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -112,10 +110,7 @@ public final class FileDiscovery extends StartedOnce {
     private Set<Candidate> parse(byte[] content) throws DiscoveryFailedException {
         String text;
         try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(PlainText.of(content)))
-                    .toString();
+            text = TextFiles.decode(content);
         } catch (CharacterCodingException e) {
             throw unreadable("is no text in UTF-8", "check the path");
         }

@@ -1,18 +1,18 @@
 package dev.hypha.discovery;
 
+import dev.hypha.spi.internal.Durations;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The options of a [DiscoverySpec]: `key=value&key=value`. Each option is read once. Options that are not read
 /// are refused.
 final class SpecOptions {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+    private static final Duration LONGEST = Duration.ofHours(999_999_999);
 
     private final Map<String, String> options = new TreeMap<>();
 
@@ -40,17 +40,17 @@ final class SpecOptions {
 
     Duration duration(String key, String otherwise) {
         String text = take(key).orElse(otherwise);
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(key + "=" + text + " is not a duration such as 500ms, 5s, 2m or 1h");
+        String problem = key + "=" + text + " is not a duration such as 500ms, 5s, 2m or 1h";
+        Duration duration;
+        try {
+            duration = Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(problem, e);
         }
-        long amount = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            default -> Duration.ofHours(amount);
-        };
+        if (duration.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(problem);
+        }
+        return duration.truncatedTo(ChronoUnit.MILLIS); // resolvers and timers count in milliseconds
     }
 
     static int number(String what, String text) {

@@ -1,6 +1,7 @@
 package dev.hypha.cluster;
 
 import dev.hypha.spi.Catalogue;
+import dev.hypha.spi.internal.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.hypha.cluster;
 
 import dev.hypha.core.NodeOptions;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.Spelling;
 import java.util.Arrays;
 import java.util.Locale;

@@ -17,6 +17,7 @@ import dev.hypha.discovery.DiscoverySpec;
 import dev.hypha.discovery.DiscoverySpecException;
 import dev.hypha.local.LocalTransport;
 import dev.hypha.security.policy.PolicyAuthorizer;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import dev.hypha.DrainReport;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.core.Observation;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;

@@ -1,6 +1,6 @@
 package dev.hypha.cluster;
 
-import java.nio.ByteBuffer;
+import dev.hypha.spi.internal.TextFiles;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -16,38 +16,26 @@ final class Typed {
 
     private Typed() {}
 
-    /// Decodes the text of a file in UTF-8 or UTF-16, with or without a byte order mark.
+    /// Decodes the text of a file in one of the encodings of [TextFiles].
     ///
-    /// @param otherwise the encoding for a text that is in neither; UTF-8 if there is no other
+    /// @param otherwise the encoding for a text that is in none of them; UTF-8 if there is no other
     /// @throws IllegalArgumentException if it is in none of these encodings, with the number of the line
     static String decode(byte[] bytes, Charset otherwise) {
-        Charset charset = charset(bytes);
+        TextFiles.Encoding encoding = TextFiles.encoding(bytes);
+        Charset charset = encoding.charset();
         CharBuffer text = CharBuffer.allocate(bytes.length);
-        ByteBuffer read = ByteBuffer.wrap(bytes);
-        if (charset.newDecoder().decode(read, text, true).isError()) {
+        if (charset.newDecoder().decode(encoding.content(bytes), text, true).isError()) {
             if (otherwise.equals(StandardCharsets.UTF_8)) {
                 throw new IllegalArgumentException("line " + line(text.flip()) + " has a character that is not in "
                         + charset + "; save the file as UTF-8");
             }
             return new String(bytes, otherwise);
         }
-        String decoded = text.flip().toString();
-        return !decoded.isEmpty() && decoded.charAt(0) == BYTE_ORDER_MARK ? decoded.substring(1) : decoded;
+        return text.flip().toString();
     }
 
     private static long line(CharBuffer before) {
         return 1 + before.chars().filter(each -> each == '\n').count();
-    }
-
-    /// Detects UTF-16 without a byte order mark: a configuration begins with an ASCII character, so a zero byte
-    /// beside it is half of a UTF-16 character.
-    private static Charset charset(byte[] bytes) {
-        int first = bytes.length < 2 ? 1 : bytes[0] & 0xFF;
-        int second = bytes.length < 2 ? 1 : bytes[1] & 0xFF;
-        if ((first == 0xFE && second == 0xFF) || first == 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return (first == 0xFF && second == 0xFE) || second == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
     }
 
     /// Removes the blanks around a value, and quotes that no shell has removed, as in an environment file for

@@ -2,19 +2,14 @@ package dev.hypha.checkpoint.spi;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Reads the options for a [CheckpointStoreProvider]. The errors for missing or wrong options have the name of the
 /// option and its expected value.
@@ -28,9 +23,7 @@ public final class StoreOptions {
     /// An environment variable that holds the password.
     public static final String PASSWORD_VARIABLE = "password-variable";
 
-    private static final String MARK = "\uFEFF";
     private static final Duration LONGEST = Duration.ofHours(1);
-    private static final Pattern MILLIS = Pattern.compile("\\d{1,9}ms");
 
     private final String store;
     private final Map<String, String> options;
@@ -75,22 +68,14 @@ public final class StoreOptions {
             return unlessGiven;
         }
         try {
-            Duration duration = parse(text.get());
+            Duration duration = Durations.parse(text.get());
             if (duration.isPositive() && duration.compareTo(LONGEST) <= 0) {
                 return duration;
             }
-        } catch (DateTimeParseException e) {
+        } catch (IllegalArgumentException e) {
             throw wrong(name, "is no duration such as 500ms, 5s, 2m or PT5S, was '" + text.get() + "'");
         }
         throw wrong(name, "must be from 1ms to 1h, was '" + text.get() + "'");
-    }
-
-    private static Duration parse(String text) {
-        if (MILLIS.matcher(text).matches()) {
-            return Duration.ofMillis(Long.parseLong(text.substring(0, text.length() - 2)));
-        }
-        String upper = text.toUpperCase(Locale.ROOT);
-        return Duration.parse(upper.startsWith("P") ? upper : "PT" + upper);
     }
 
     /// Returns the password from the file or the variable that the options [#PASSWORD_FILE] or [#PASSWORD_VARIABLE]
@@ -108,31 +93,22 @@ public final class StoreOptions {
 
     private String firstLine(String file) {
         try {
-            return decode(Files.readAllBytes(Path.of(file)))
+            return TextFiles.read(Path.of(file))
                     .lines()
                     .findFirst()
                     .filter(line -> !line.isEmpty())
                     .orElseThrow(
                             () -> wrong(PASSWORD_FILE, "names the file '" + file + "', whose first line is empty"));
+        } catch (CharacterCodingException e) {
+            throw wrong(
+                    PASSWORD_FILE,
+                    "names the file '" + file + "', which is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         } catch (IOException e) {
             throw wrong(
                     PASSWORD_FILE,
                     "names the file '" + file + "', which cannot be read ("
                             + e.getClass().getSimpleName() + ")");
         }
-    }
-
-    /// Decodes a text. Some editors put a byte order mark before it, and PowerShell 5 writes redirected output as
-    /// UTF-16.
-    private static String decode(byte[] bytes) throws CharacterCodingException {
-        Charset charset = StandardCharsets.UTF_8;
-        if (bytes.length >= 2 && (bytes[0] == (byte) 0xFF || bytes[1] == 0)) {
-            charset = StandardCharsets.UTF_16LE;
-        } else if (bytes.length >= 2 && (bytes[0] == (byte) 0xFE || bytes[0] == 0)) {
-            charset = StandardCharsets.UTF_16BE;
-        }
-        String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return text.startsWith(MARK) ? text.substring(MARK.length()) : text;
     }
 
     private String fromEnvironment(String variable) {

@@ -21,6 +21,10 @@ class StoreOptionsTest {
         "UTF-16LE, \uFEFF",
         "UTF-16BE, ''",
         "UTF-16BE, \uFEFF",
+        "UTF-32LE, ''",
+        "UTF-32LE, \uFEFF",
+        "UTF-32BE, ''",
+        "UTF-32BE, \uFEFF",
     })
     void aPasswordIsReadAsEditorsAndShellsSaveIt(String charset, String mark, @TempDir Path folder) throws IOException {
         for (String password : new String[] {"x", "pässword €"}) {

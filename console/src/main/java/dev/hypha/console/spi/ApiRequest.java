@@ -29,7 +29,7 @@ public interface ApiRequest {
     /// @return the record; only its `Optional` components may be missing in the JSON
     <T extends Record> T body(Class<T> type);
 
-    /// The body, read as UTF-8 or UTF-16.
+    /// The body, read as UTF-8, UTF-16 or UTF-32.
     ///
     /// @return the text
     String text();

@@ -10,12 +10,10 @@ import dev.hypha.graph.JobSpec.Schema;
 import dev.hypha.graph.JobSpec.State;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.spi.internal.TextFiles;
 import dev.hypha.yaml.internal.YamlDocument;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +24,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -59,11 +56,11 @@ public final class JobFile {
     /// @return the job
     /// @throws GraphException if it cannot be read, or does not describe a job
     public static JobSpec read(Path file) {
-        try (Reader in = new YamlUnicodeReader(new ByteArrayInputStream(Files.readAllBytes(file)))) {
-            return JobPaths.checked(parse(file.toString(), in.readAllAsString()));
+        try {
+            return JobPaths.checked(parse(file.toString(), TextFiles.read(file)));
         } catch (CharacterCodingException e) {
             throw new GraphException(
-                    Kind.SPECIFICATION, "the job file " + file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
+                    Kind.SPECIFICATION, "the job file " + file + " is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         } catch (IOException e) {
             throw Failures.unreadable(Kind.SPECIFICATION, "the job file " + file + " cannot be read", e);
         }

@@ -1,13 +1,13 @@
 package dev.hypha.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hypha.rollout.internal.Document;
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,23 +23,29 @@ public record Plan(String text) {
     /// Checks the size.
     public Plan {
         if (text.length() > LENGTH_MAX) {
-            throw RolloutException.Kind.INVALID.because("a plan has at most " + LENGTH_MAX + " characters; split it");
+            throw tooLong();
         }
+    }
+
+    private static RolloutException tooLong() {
+        return RolloutException.Kind.INVALID.because("a plan has at most " + LENGTH_MAX + " characters; split it");
     }
 
     /// Reads a plan from a file.
     ///
-    /// @param file in UTF-8 or UTF-16
+    /// @param file in UTF-8, UTF-16 or UTF-32
     /// @return the plan
     public static Plan read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            Document document = Document.of(in.readNBytes(4 * LENGTH_MAX));
-            Plan plan = new Plan(document.text());
-            if (document.charset().equals(StandardCharsets.ISO_8859_1)) {
-                throw RolloutException.Kind.INVALID.because(
-                        "the plan " + file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
+            // A character takes at most four bytes, and so does the byte order mark.
+            byte[] bytes = in.readNBytes(4 * (LENGTH_MAX + 1));
+            if (in.read() >= 0) {
+                throw tooLong();
             }
-            return plan;
+            return new Plan(TextFiles.decode(bytes));
+        } catch (CharacterCodingException e) {
+            throw RolloutException.Kind.INVALID.because(
+                    "the plan " + file + " is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         } catch (IOException e) {
             throw RolloutException.Kind.INVALID.because("the plan " + file + " cannot be read: " + FileTrouble.of(e));
         }

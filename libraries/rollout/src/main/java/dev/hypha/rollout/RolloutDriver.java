@@ -10,6 +10,7 @@ import dev.hypha.local.LocalRuntime;
 import dev.hypha.rollout.internal.AllowList;
 import dev.hypha.rollout.internal.Parts;
 import dev.hypha.rollout.spi.RolloutExtension;
+import dev.hypha.spi.internal.Services;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 
 /// Makes a node a candidate for running plans. One candidate of the cluster is elected; when it dies or pauses, the
 /// next one continues all tasks from their stored state. `rollout.drive` in a node's configuration does the same.
@@ -152,7 +152,7 @@ public final class RolloutDriver implements AutoCloseable {
                     () -> new IllegalStateException(
                             "HYP-CONF-004 a driver of rollouts needs a checkpoint store that all drivers share; set checkpoint.store"));
             Parts parts = new Parts(runtime, new AllowList(allowed), token);
-            ServiceLoader.load(RolloutExtension.class).forEach(each -> each.extend(parts));
+            Services.load(RolloutExtension.class).forEach(each -> each.extend(parts));
             extensions.forEach(each -> each.extend(parts));
             RolloutService service = RolloutService.of(runtime);
             RolloutDriver driver = new RolloutDriver(parts, Map.copyOf(settings), service);

@@ -84,6 +84,7 @@ class PlanReaderTest extends LocalDriver {
                 ("\uFEFF" + PLAN.replace("\n", " \r\n")).getBytes(UTF_8),
                 PLAN.getBytes(StandardCharsets.UTF_16),
                 PLAN.getBytes(StandardCharsets.UTF_16LE),
+                PLAN.getBytes(StandardCharsets.UTF_32LE),
                 json.getBytes(UTF_8),
                 PLAN.replace("max-concurrency: 2", "maxConcurrency: ' 2'")
                         .replace("[a, b]", "a , b,")

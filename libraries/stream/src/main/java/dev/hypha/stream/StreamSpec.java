@@ -64,7 +64,7 @@ public final class StreamSpec {
                     StreamException.Kind.PROGRAM,
                     "the job file " + file + " cannot be read: "
                             + (e instanceof CharacterCodingException
-                                    ? "it is not in UTF-8 or UTF-16; save it as UTF-8"
+                                    ? "it is not in UTF-8, UTF-16 or UTF-32; save it as UTF-8"
                                     : e),
                     e);
         }

@@ -1,7 +1,8 @@
 package dev.hypha.text;
 
+import dev.hypha.spi.internal.Durations;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 ///
 /// Keys match regardless of letter case, hyphens and underscores. Not thread safe.
 public final class Options {
-    private static final Pattern DURATION = Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d+)?)\\s*(ms|s|m|min|h)");
     private static final Duration DURATION_MAX = Duration.ofDays(30);
 
     private final String path;
@@ -131,15 +129,13 @@ public final class Options {
         }
     }
 
+    /// Returns zero for a text that is no duration.
     private static Duration parse(String text) {
-        Matcher brief = DURATION.matcher(text);
-        if (brief.matches()) {
-            int unit = Map.of("ms", 1, "s", 1000, "h", 3_600_000).getOrDefault(bare(brief.group(2)), 60_000);
-            return Duration.ofMillis(Math.round(Double.parseDouble(brief.group(1)) * unit));
-        }
         try {
-            return Duration.parse(text);
-        } catch (DateTimeParseException e) {
+            Duration exact = Durations.parse(text);
+            // Stored plans and jobs are read again, so "0.5ms" must stay the whole millisecond that it was.
+            return Durations.isIso(text) ? exact : exact.plusNanos(500_000).truncatedTo(ChronoUnit.MILLIS);
+        } catch (IllegalArgumentException | ArithmeticException e) {
             return Duration.ZERO;
         }
     }

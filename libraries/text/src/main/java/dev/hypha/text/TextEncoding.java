@@ -1,5 +1,6 @@
 package dev.hypha.text;
 
+import dev.hypha.spi.internal.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,25 +10,13 @@ import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Converts the characters of a file to UTF-8. Files in ASCII or UTF-8 are passed on without change, and so are all
 /// other encodings that include ASCII, unless the user has set the encoding.
 final class TextEncoding {
     private static final int SAMPLE = 1 << 12;
-
-    private static final String MARK = "\uFEFF";
-
-    /// The encodings that may begin with a byte order mark. Those with longer marks come first, because the mark of
-    /// UTF-32 begins like that of UTF-16.
-    private static final List<Charset> MARKED = List.of(
-            StandardCharsets.UTF_32LE,
-            StandardCharsets.UTF_32BE,
-            StandardCharsets.UTF_8,
-            StandardCharsets.UTF_16LE,
-            StandardCharsets.UTF_16BE);
 
     private TextEncoding() {}
 
@@ -45,11 +34,9 @@ final class TextEncoding {
 
     /// Determines the encoding from the first bytes.
     static TextStart detect(Path file, byte[] sample, Optional<Charset> chosen) {
-        for (Charset each : MARKED) {
-            byte[] mark = MARK.getBytes(each);
-            if (Arrays.mismatch(mark, sample) >= mark.length || Arrays.equals(mark, sample)) {
-                return new TextStart(each, mark.length);
-            }
+        Optional<TextFiles.Encoding> marked = TextFiles.byMark(sample);
+        if (marked.isPresent()) {
+            return new TextStart(marked.get().charset(), marked.get().markLength());
         }
         // These names do not determine the order of bytes.
         Optional<Charset> exact = chosen.filter(each -> !each.name().matches("UTF-(16|32)"));
@@ -63,32 +50,15 @@ final class TextEncoding {
         return isUtf8 ? all : new Recoded(new InputStreamReader(all, charset.newDecoder()));
     }
 
-    /// Detects UTF-16 or UTF-32 without a mark. In these encodings, digits, separators and line ends have zero
-    /// bytes, always at the same positions of each two or four bytes. Other texts have no zero bytes.
+    /// Detects UTF-16 or UTF-32 without a mark. Other texts have no zero bytes.
     private static Optional<Charset> wide(Path file, byte[] sample) {
-        int[] zeros = new int[4];
-        for (int each = 0; each < sample.length; each++) {
-            if (sample[each] == 0) {
-                zeros[each % 4]++;
-            }
+        Optional<Charset> wide = TextFiles.byZeros(sample);
+        if (wide.isEmpty() && IntStream.range(0, sample.length).anyMatch(each -> sample[each] == 0)) {
+            throw new TextException(
+                    file + " has zero bytes, which texts do not have; is it the right file, and complete? If it is"
+                            + " text, set its encoding with the option 'encoding', such as UTF-16");
         }
-        int even = zeros[0] + zeros[2];
-        int odd = zeros[1] + zeros[3];
-        int quarter = sample.length / 4;
-        if (even + odd == 0) {
-            return Optional.empty();
-        } else if (quarter > 0 && zeros[1] + zeros[2] >= 2 * quarter && zeros[0] < quarter && zeros[3] >= quarter) {
-            return Optional.of(StandardCharsets.UTF_32LE);
-        } else if (quarter > 0 && zeros[1] + zeros[2] >= 2 * quarter && zeros[3] < quarter && zeros[0] >= quarter) {
-            return Optional.of(StandardCharsets.UTF_32BE);
-        } else if (odd > 10 * even) {
-            return Optional.of(StandardCharsets.UTF_16LE);
-        } else if (even > 10 * odd) {
-            return Optional.of(StandardCharsets.UTF_16BE);
-        }
-        throw new TextException(
-                file + " has zero bytes, which texts do not have; is it the right file, and complete? If it is"
-                        + " text, set its encoding with the option 'encoding', such as UTF-16");
+        return wide;
     }
 
     /// A stream of characters as UTF-8.

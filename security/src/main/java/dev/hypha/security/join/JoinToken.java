@@ -2,8 +2,8 @@ package dev.hypha.security.join;
 
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.SpiffeId;
-import dev.hypha.security.internal.PlainText;
 import dev.hypha.security.pem.PemFiles;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -96,7 +96,7 @@ public final class JoinToken {
     /// @throws SecurityRefusal as [#parse], and `HYP-SEC-021` or `-022` if the file cannot be read, or is open to
     ///     others
     public static JoinToken read(Path file) {
-        return parse(new String(PlainText.of(PemFiles.readSecret(file)), StandardCharsets.UTF_8));
+        return parse(new String(TextFiles.utf8(PemFiles.readSecret(file)), StandardCharsets.UTF_8));
     }
 
     private static SecurityRefusal malformed(String why) {

@@ -3,12 +3,12 @@ package dev.hypha.security.join;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.internal.Chains;
 import dev.hypha.security.internal.FileMutex;
-import dev.hypha.security.internal.PlainText;
 import dev.hypha.security.internal.RevocationLists;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemFiles;
 import dev.hypha.security.pem.PemKeys;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -234,7 +234,7 @@ public final class MemberFolder {
     public Optional<String> server() {
         Path file = folder.resolve(Enrolment.SERVER_FILE);
         return Files.exists(file)
-                ? Optional.of(new String(PlainText.of(PemFiles.read(file)), StandardCharsets.UTF_8).strip())
+                ? Optional.of(new String(TextFiles.utf8(PemFiles.read(file)), StandardCharsets.UTF_8).strip())
                 : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
 package dev.hypha.security.pem;
 
 import dev.hypha.security.SecurityRefusal;
-import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TextFiles;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ public final class Passphrase {
     ///     contains no valid passphrase
     public static Passphrase read(Path file) {
         byte[] raw = PemFiles.readSecret(file);
-        byte[] bytes = PlainText.of(raw);
+        byte[] bytes = TextFiles.utf8(raw);
         CharBuffer text = StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes));
         int end = 0;
         while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {

@@ -1,7 +1,7 @@
 package dev.hypha.security.pem;
 
 import dev.hypha.security.SecurityRefusal;
-import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TextFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ final class PemParser {
         if (bytes.length > BYTES_MAX) {
             throw tooLarge(source);
         }
-        String text = new String(PlainText.of(bytes), StandardCharsets.ISO_8859_1);
+        String text = new String(TextFiles.utf8(bytes), StandardCharsets.ISO_8859_1);
         for (String line : LINE_END.split(text, -1)) {
             lineNumber++;
             if (label == null) {

@@ -1,13 +1,10 @@
 package dev.hypha.security.policy;
 
-import dev.hypha.security.internal.PlainText;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,10 +151,7 @@ public final class PolicyFile implements AutoCloseable {
 
     private static String text(Path file) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder() // the decoder refuses bytes that are not UTF-8
-                    .decode(ByteBuffer.wrap(PlainText.of(Files.readAllBytes(file))))
-                    .toString();
+            return TextFiles.read(file);
         } catch (IOException e) {
             throw new PolicyException(List.of("HYP-AUTH-003 " + file + " cannot be read: " + FileTrouble.of(e)));
         }

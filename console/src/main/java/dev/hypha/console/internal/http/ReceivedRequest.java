@@ -8,10 +8,9 @@ import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.User;
-import dev.hypha.security.internal.PlainText;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -87,11 +86,9 @@ final class ReceivedRequest implements ApiRequest {
     @Override
     public String text() {
         try {
-            return UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(PlainText.of(body)))
-                    .toString();
+            return TextFiles.decode(body);
         } catch (CharacterCodingException e) {
-            throw ApiException.Kind.INVALID.because("the body is not text in UTF-8 or UTF-16; save it as UTF-8");
+            throw ApiException.Kind.INVALID.because("the body is not text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         }
     }
 

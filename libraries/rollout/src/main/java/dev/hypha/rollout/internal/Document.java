@@ -1,15 +1,14 @@
 package dev.hypha.rollout.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -32,19 +31,14 @@ public record Document(String text, Charset charset, String mark) {
 
     private static final String MARK = "\uFEFF";
 
-    /// Decodes UTF-16 and UTF-8, and takes anything else as ISO 8859-1.
+    /// Decodes the encodings of [TextFiles], and takes anything else as ISO 8859-1, which keeps every byte.
     public static Document of(byte[] bytes) {
-        Charset charset = UTF_8;
-        if (bytes.length >= 2 && (bytes[0] == 0 || bytes[0] == (byte) 0xFE)) {
-            charset = StandardCharsets.UTF_16BE;
-        } else if (bytes.length >= 2 && (bytes[1] == 0 || bytes[1] == (byte) 0xFE)) {
-            charset = StandardCharsets.UTF_16LE;
-        }
-        String text = new String(bytes, charset);
-        if (!Arrays.equals(bytes, text.getBytes(charset))) {
+        TextFiles.Encoding encoding = TextFiles.encoding(bytes);
+        try {
+            return new Document(TextFiles.decode(bytes), encoding.charset(), encoding.markLength() > 0 ? MARK : "");
+        } catch (CharacterCodingException e) {
             return new Document(new String(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1, "");
         }
-        return text.startsWith(MARK) ? new Document(text.substring(1), charset, MARK) : new Document(text, charset, "");
     }
 
     static boolean isJson(byte[] bytes) {

@@ -1,7 +1,10 @@
 package dev.hypha.rollout.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.rollout.spi.ConfigurationStore;
 import dev.hypha.rollout.spi.StepContext;
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -62,7 +65,7 @@ record HttpConfiguration(Http http, Optional<Path> token) implements Configurati
     private HttpRequest.Builder request(URI target) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(target);
         if (token.isPresent()) {
-            String secret = Document.of(Files.readAllBytes(token.get())).text().strip();
+            String secret = new String(TextFiles.utf8(Files.readAllBytes(token.get())), UTF_8).strip();
             if (!secret.matches("\\p{Graph}+")) { // the JDK's own message would show it
                 throw new IOException("rollout.token-file " + token.get() + " must contain one token and nothing else");
             }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DocumentTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "ISO-8859-1"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-32BE", "X-UTF-32LE-BOM", "ISO-8859-1"})
     void propertiesKeepEncodingCommentsAndOtherLines(Charset charset) throws IOException {
         byte[] before =
                 "# Größe \\\r\nlong = a,\\\r\n  b\r\n\r\npath=C:\\\\\r\ngone 1\r\nlong: twice".getBytes(charset);
