@@ -1,6 +1,7 @@
 package dev.hypha.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.spi.FileTrouble;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 ///
 /// @param text YAML or JSON
 public record Plan(String text) {
-    static final int LENGTH_MAX = 3_000_000;
+    private static final int LENGTH_MAX = PlanReader.LENGTH_MAX;
 
     /// Checks the size.
     public Plan {

@@ -2,7 +2,12 @@ package dev.hypha.rollout;
 
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Subscription;
-import dev.hypha.rollout.TaskInput.Verb;
+import dev.hypha.rollout.internal.EventFeed;
+import dev.hypha.rollout.internal.OrderWriter;
+import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.StatusReader;
+import dev.hypha.rollout.internal.TaskInput;
+import dev.hypha.rollout.internal.TaskInput.Verb;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -12,19 +17,19 @@ import java.util.function.Consumer;
 /// An order goes to all tasks that accept it, and returns their tenants. If none does, a [RolloutException] gives the
 /// reasons. Orders are stored directly, so they need no driver. A running task first completes its stage.
 public final class Rollout {
-    private static final long LOOK_MILLIS_MAX = 500;
+    private static final long POLL_MILLIS_MAX = 500;
 
-    private final Ledger ledger;
+    private final PlanStore planStore;
     private final String id;
     private final Set<String> tenants;
     private final boolean overwrite;
 
-    Rollout(Ledger ledger, String id) {
-        this(ledger, id, Set.of(), false);
+    Rollout(PlanStore planStore, String id) {
+        this(planStore, id, Set.of(), false);
     }
 
-    private Rollout(Ledger ledger, String id, Set<String> tenants, boolean overwrite) {
-        this.ledger = ledger;
+    private Rollout(PlanStore planStore, String id, Set<String> tenants, boolean overwrite) {
+        this.planStore = planStore;
         this.id = id;
         this.tenants = tenants;
         this.overwrite = overwrite;
@@ -42,14 +47,14 @@ public final class Rollout {
     /// @param names the tenants; none for all
     /// @return another handle
     public Rollout only(String... names) {
-        return new Rollout(ledger, id, Set.copyOf(List.of(names)), overwrite);
+        return new Rollout(planStore, id, Set.copyOf(List.of(names)), overwrite);
     }
 
     /// Lets a retry or a rollback overwrite configuration that somebody else has changed.
     ///
     /// @return another handle
     public Rollout overwriting() {
-        return new Rollout(ledger, id, tenants, true);
+        return new Rollout(planStore, id, tenants, true);
     }
 
     /// Pauses the tasks after the health check and the checkpoint of their current stage.
@@ -66,7 +71,7 @@ public final class Rollout {
         return give(Verb.RESUME, false);
     }
 
-    /// Ends the tasks, and keeps their changes. If their driver has died, this waits until its office expires.
+    /// Ends the tasks, and keeps their changes. If their driver has died, this waits until its leadership expires.
     ///
     /// @return the tenants that accepted
     public List<String> cancel() throws InterruptedException {
@@ -90,19 +95,19 @@ public final class Rollout {
     }
 
     private List<String> give(Verb verb, boolean afresh) throws InterruptedException {
-        return new Orders(ledger, id).give(new TaskInput.Order(verb, afresh, overwrite), tenants);
+        return new OrderWriter(planStore, id).give(new TaskInput.Order(verb, afresh, overwrite), tenants);
     }
 
     /// Deletes a plan that has stopped, with its events and snapshots. It can no longer be rolled back.
     public void forget() throws InterruptedException {
-        new Orders(ledger, id).forget();
+        new OrderWriter(planStore, id).forget();
     }
 
     /// Reads the state of the plan.
     ///
     /// @return all its tasks
     public PlanStatus status() throws InterruptedException {
-        return new StatusReader(ledger, id).status();
+        return new StatusReader(planStore, id).status();
     }
 
     /// Waits until the plan needs an order to continue, or has ended. It keeps waiting while the cluster has no
@@ -110,9 +115,9 @@ public final class Rollout {
     ///
     /// @return its state then
     public PlanStatus await() throws InterruptedException {
-        for (long pause = 2; ; pause = Math.min(LOOK_MILLIS_MAX, pause + pause / 2)) {
+        for (long pause = 2; ; pause = Math.min(POLL_MILLIS_MAX, pause + pause / 2)) {
             try {
-                if (!new StatusReader(ledger, id).book().moves()) {
+                if (!new StatusReader(planStore, id).isActive()) {
                     return status();
                 }
             } catch (CoordinationException e) {
@@ -129,7 +134,7 @@ public final class Rollout {
     /// @param after the position of the last known event; 0 for all
     /// @return in order
     public List<RolloutEvent> events(long after) throws InterruptedException {
-        return new EventFeed(ledger, id + "/").after(after);
+        return new EventFeed(planStore, id + "/").after(after);
     }
 
     /// Reports the events of the plan as they happen, each once.
@@ -138,6 +143,6 @@ public final class Rollout {
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watch(long after, Consumer<RolloutEvent> listener) {
-        return new EventFeed(ledger, id + "/").watch(after, listener);
+        return new EventFeed(planStore, id + "/").watch(after, listener);
     }
 }

@@ -8,7 +8,11 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.rollout.internal.AllowList;
-import dev.hypha.rollout.internal.Parts;
+import dev.hypha.rollout.internal.DriverContext;
+import dev.hypha.rollout.internal.ExtensionRegistry;
+import dev.hypha.rollout.internal.PlanReader;
+import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.TaskCheckpoints;
 import dev.hypha.rollout.spi.RolloutExtension;
 import dev.hypha.spi.internal.Services;
 import java.nio.file.Path;
@@ -30,13 +34,13 @@ import java.util.Optional;
 ///         .start();
 /// ```
 public final class RolloutDriver implements AutoCloseable {
-    private final Parts parts;
+    private final ExtensionRegistry registry;
     private final Map<String, String> settings;
     private final RolloutService service;
     private volatile Subscription candidacy = () -> {};
 
-    private RolloutDriver(Parts parts, Map<String, String> settings, RolloutService service) {
-        this.parts = parts;
+    private RolloutDriver(ExtensionRegistry registry, Map<String, String> settings, RolloutService service) {
+        this.registry = registry;
         this.settings = settings;
         this.service = service;
     }
@@ -50,14 +54,8 @@ public final class RolloutDriver implements AutoCloseable {
     }
 
     PlanReader.Checked check(Plan plan, String suffix, boolean preview) {
-        PlanReader.Checked checked = new PlanReader(parts).read(plan, suffix, settings);
-        return !preview
-                ? checked
-                : new PlanReader.Checked(
-                        checked.problems(),
-                        checked.plan(),
-                        List.of(),
-                        checked.plan().map(valid -> new DryRun(parts, valid).of(checked.tasks())));
+        PlanReader.Checked checked = new PlanReader(registry).read(plan.text(), suffix, settings);
+        return preview ? checked.withPreview(registry) : checked;
     }
 
     /// Interrupts the running steps, and lets the next candidate continue.
@@ -143,7 +141,7 @@ public final class RolloutDriver implements AutoCloseable {
             return this;
         }
 
-        /// Stands for the office.
+        /// Runs for leader.
         ///
         /// @return the driver
         /// @throws IllegalStateException if there is no store, or the node already has a driver
@@ -151,17 +149,16 @@ public final class RolloutDriver implements AutoCloseable {
             CheckpointStore shared = store.orElseThrow(
                     () -> new IllegalStateException(
                             "HYP-CONF-004 a driver of rollouts needs a checkpoint store that all drivers share; set checkpoint.store"));
-            Parts parts = new Parts(runtime, new AllowList(allowed), token);
-            Services.load(RolloutExtension.class).forEach(each -> each.extend(parts));
-            extensions.forEach(each -> each.extend(parts));
+            ExtensionRegistry registry = new ExtensionRegistry(runtime, new AllowList(allowed), token);
+            Services.load(RolloutExtension.class).forEach(each -> each.extend(registry));
+            extensions.forEach(each -> each.extend(registry));
             RolloutService service = RolloutService.of(runtime);
-            RolloutDriver driver = new RolloutDriver(parts, Map.copyOf(settings), service);
+            RolloutDriver driver = new RolloutDriver(registry, Map.copyOf(settings), service);
             service.add(driver);
-            Term.Tools tools = new Term.Tools(
-                    runtime, new Ledger(Coordination.of(runtime)), parts, new TaskStore(shared), service.metrics());
+            DriverContext context = new DriverContext(
+                    runtime, new PlanStore(Coordination.of(runtime)), registry, new TaskCheckpoints(shared), service.metrics());
             try {
-                driver.candidacy = Coordination.of(runtime)
-                        .stand(Ledger.OFFICE, takeover, office -> new Term(tools, office).run());
+                driver.candidacy = context.runForLeader(takeover);
             } catch (RuntimeException e) {
                 driver.close();
                 throw e;

@@ -58,8 +58,4 @@ public record RolloutEvent(
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .collect(Collectors.joining(", "));
     }
-
-    RolloutEvent storedAt(long revision) {
-        return new RolloutEvent(plan, tenant, sequence, revision, at, kind, details);
-    }
 }

@@ -23,7 +23,11 @@ public final class RolloutException extends RuntimeException {
             this.code = code;
         }
 
-        RolloutException because(String message) {
+        /// Creates an exception of this kind.
+        ///
+        /// @param message the offending value, and what to do
+        /// @return the exception, whose message begins with the code
+        public RolloutException because(String message) {
             return new RolloutException(this, message);
         }
     }

@@ -3,6 +3,7 @@ package dev.hypha.rollout;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.rollout.internal.PlanStore;
 
 /// Connects rollouts to the configuration and the lifetime of a node. Applications do not use it.
 public final class RolloutProvider implements NodeService.Provider {
@@ -11,7 +12,7 @@ public final class RolloutProvider implements NodeService.Provider {
 
     @Override
     public String name() {
-        return Ledger.SPACE;
+        return PlanStore.SPACE;
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.rollout.internal.DriverMetrics;
+import dev.hypha.rollout.internal.PlanStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class RolloutService implements NodeService {
     }
 
     static RolloutService of(DistributedRuntime runtime) {
-        return (RolloutService) NodeServices.of(runtime).get(Ledger.SPACE);
+        return (RolloutService) NodeServices.of(runtime).get(PlanStore.SPACE);
     }
 
     Optional<RolloutDriver> driver() {

@@ -2,13 +2,12 @@ package dev.hypha.rollout;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Coordination;
-import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Subscription;
-import dev.hypha.coordination.Versioned;
+import dev.hypha.rollout.internal.EventFeed;
+import dev.hypha.rollout.internal.PlanStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.SynchronousQueue;
 import java.util.function.Consumer;
 
 /// Submits and finds plans, on any node or client. Thread safe.
@@ -20,14 +19,12 @@ import java.util.function.Consumer;
 /// }
 /// ```
 public final class Rollouts {
-    private static final Duration CONSUMER_TTL = Duration.ofSeconds(8);
-
-    private final Ledger ledger;
+    private final PlanStore planStore;
     private final Submission submission;
 
     private Rollouts(DistributedRuntime runtime, Coordination coordination) {
-        this.ledger = new Ledger(coordination);
-        this.submission = new Submission(runtime, ledger);
+        this.planStore = new PlanStore(coordination);
+        this.submission = new Submission(runtime, planStore);
     }
 
     /// Returns the rollouts of a cluster.
@@ -43,7 +40,7 @@ public final class Rollouts {
     /// @param timeout for each request
     /// @return the view
     public Rollouts within(Duration timeout) {
-        return new Rollouts(submission.runtime(), ledger.coordination.within(timeout));
+        return new Rollouts(submission.runtime(), planStore.coordination().within(timeout));
     }
 
     /// Checks a plan, and queues its tasks. They continue without the caller.
@@ -61,7 +58,7 @@ public final class Rollouts {
     /// @param key any text
     /// @return the handle of the new or the earlier plan
     public Rollout submit(Plan plan, String key) throws InterruptedException {
-        return new Rollout(ledger, submission.submit(plan, key));
+        return new Rollout(planStore, submission.submit(plan, key));
     }
 
     /// Checks a plan, and finds out what it would change. This reads from the tenants' services, and writes
@@ -78,16 +75,14 @@ public final class Rollouts {
     /// @param plan its id, or its name if no other plan has it
     /// @return its handle
     public Rollout find(String plan) throws InterruptedException {
-        return new Rollout(ledger, ledger.plan(plan).value().id());
+        return new Rollout(planStore, planStore.idOf(plan));
     }
 
     /// Lists the plans.
     ///
     /// @return the latest first
     public List<PlanSummary> list() throws InterruptedException {
-        return Ledger.scheduleOf(ledger.states.list(Ledger.STATE)).plans().reversed().stream()
-                .map(PlanBook::summary)
-                .toList();
+        return planStore.summaries();
     }
 
     /// Passes the events of all plans to a consumer, in order. Of all nodes that use the name, one is elected. Its
@@ -98,20 +93,6 @@ public final class Rollouts {
     /// @param consumer called on a thread of its own
     /// @return ends the consumer when it is closed
     public Subscription consume(String name, Consumer<RolloutEvent> consumer) {
-        Registers<Long> positions = ledger.coordination.registers(Ledger.SPACE, Long.class);
-        String key = "consumer/" + name;
-        return ledger.coordination.stand(Ledger.SPACE + "/" + key, CONSUMER_TTL, office -> {
-            SynchronousQueue<RolloutEvent> next = new SynchronousQueue<>();
-            try (Subscription _ = new EventFeed(ledger, "")
-                    .watch(
-                            positions.get(key).map(Versioned::value).orElse(0L),
-                            event -> EventFeed.handOver(next, event))) {
-                while (office.valid()) {
-                    RolloutEvent event = next.take();
-                    consumer.accept(event);
-                    positions.put(key, event.position(), office.condition());
-                }
-            }
-        });
+        return new EventFeed(planStore, "").consume(name, consumer);
     }
 }

@@ -12,20 +12,21 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.Toleration;
 import dev.hypha.annotations.DistributedFunction;
-import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.CoordinationException;
-import dev.hypha.coordination.Versioned;
-import dev.hypha.coordination.Write;
+import dev.hypha.rollout.internal.PlanReader;
+import dev.hypha.rollout.internal.PlanRecord;
+import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.PlanWriter;
 import dev.hypha.rollout.internal.Texts;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Has a driver check a plan, and stores it. Only drivers know the application's steps and settings.
-record Submission(DistributedRuntime runtime, Ledger ledger) {
+///
+/// The processor names the public `SubmissionCatalogue` after this class, so it keeps its name and package.
+record Submission(DistributedRuntime runtime, PlanStore planStore) {
     private static final int PROBLEMS_SHOWN = 50;
     private static final Duration SEARCH = Duration.ofSeconds(12);
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
@@ -62,9 +63,7 @@ record Submission(DistributedRuntime runtime, Ledger ledger) {
     private PlanReader.Checked askDriver(Call<String> call) throws InterruptedException {
         String why = "no node has ever driven; set rollout.drive on a worker";
         for (long begun = System.nanoTime(); System.nanoTime() - begun < SEARCH.toNanos(); Thread.sleep(200)) {
-            Optional<NodeId> driver = ledger.beats
-                    .get(Ledger.HEARTBEAT)
-                    .map(beat -> new NodeId(beat.value().driver().node()));
+            Optional<NodeId> driver = planStore.lastDriver();
             if (driver.isEmpty()) {
                 continue;
             }
@@ -88,42 +87,12 @@ record Submission(DistributedRuntime runtime, Ledger ledger) {
         throw RolloutException.Kind.NO_DRIVER.because("no driver has checked the plan: " + why);
     }
 
-    /// Returns the id. The plan's own record is written last, so no task starts before all are stored.
+    /// Returns the id.
     String submit(Plan text, String key) throws InterruptedException {
         PlanReader.Checked checked = check(
                 text, Texts.digest((key + "\n" + text.text()).getBytes(UTF_8)).substring(0, 12), false);
         PlanRecord plan = checked.plan().orElseThrow();
-        while (ledger.states.get(Ledger.PLANS + plan.id()).isEmpty()) {
-            try {
-                store(plan, checked.tasks());
-                break;
-            } catch (CoordinationException e) {
-                if (!Ledger.isConflict(e)) { // otherwise another submission came first
-                    throw e;
-                }
-            }
-        }
+        new PlanWriter(planStore).add(plan, checked.tasks());
         return plan.id();
-    }
-
-    private void store(PlanRecord plan, List<TaskRecord.Assignment> tasks) throws InterruptedException {
-        var unusedButChecked = ledger.adding(plan); // a plan without room is refused before its tasks are stored
-        List<TaskRecord> present =
-                ledger.tasks(plan.id()).stream().map(Versioned::value).toList();
-        if (present.stream().anyMatch(task -> task.sequence() > 1)
-                && ledger.states.get(Ledger.PLANS + plan.id()).isEmpty()) {
-            throw RolloutException.Kind.REFUSED.because(
-                    "the plan " + plan.id() + " with this key is being forgotten; use another key");
-        }
-        Set<String> stored = present.stream().map(TaskRecord::tenant).collect(Collectors.toSet());
-        List<List<Write>> writes = new ArrayList<>();
-        tasks.stream()
-                .filter(task -> !stored.contains(task.tenant()))
-                .forEach(task -> writes.add(ledger.writes(
-                        Optional.empty(),
-                        TaskMachine.create(task, plan.stages(), plan.submitted()),
-                        Condition.absent())));
-        writes.add(ledger.adding(plan));
-        ledger.commitEach(writes, each -> each, (_, _) -> {});
     }
 }

@@ -9,9 +9,6 @@
 /// - A step may run again after its driver has died, with the same key. Make it safe to repeat.
 /// - A paused driver may continue a step after another one has taken over. Pass its token along with each write.
 /// - Only what a step has put into its snapshot can be restored. Store it before the first write.
-///
-/// Inside, `TaskMachine` decides every change of a task, and `Schedule` decides which task starts next; both are pure.
-/// `Ledger` turns a change into one consensus write, and `Term` and `TaskRunner` do the work.
 @NullMarked
 package dev.hypha.rollout;
 

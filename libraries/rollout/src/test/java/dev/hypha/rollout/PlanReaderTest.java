@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.text.YamlValues;

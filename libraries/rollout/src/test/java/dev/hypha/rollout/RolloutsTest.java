@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.rollout.internal.PlanCleaner;
+import dev.hypha.rollout.internal.PlanStore;
+import dev.hypha.rollout.internal.TaskCheckpoints;
 import dev.hypha.rollout.spi.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -282,14 +285,14 @@ class RolloutsTest extends LocalDriver {
     @Test
     void oldEventsAndPlansAreDeleted() throws Exception {
         Rollout rollout = failedAtThree();
-        Janitor janitor = new Janitor(new Ledger(Coordination.of(runtime)), new TaskStore(store));
+        PlanCleaner cleaner = new PlanCleaner(new PlanStore(Coordination.of(runtime)), new TaskCheckpoints(store));
         Instant later = Instant.now().plus(Duration.ofDays(31));
-        janitor.sweep(later, 700);
+        cleaner.sweep(later, 700);
         assertEquals(
                 List.of(8L, 9L),
                 rollout.events(0).stream().map(RolloutEvent::sequence).toList());
         rollout.cancel(); // a failed plan was kept
-        janitor.sweep(later, 700);
+        cleaner.sweep(later, 700);
         await(
                 () -> Coordination.of(runtime)
                         .registers("rollout", Object.class)

@@ -10,7 +10,7 @@ import java.util.Set;
 @FunctionalInterface
 public interface Step {
 
-    /// Makes the change. It is interrupted at its timeout, and when its driver loses the office.
+    /// Makes the change. It is interrupted at its timeout, and when its driver loses the leadership.
     ///
     /// @param context its key, its token, and what it can store
     /// @throws Exception with a message for the operator

@@ -28,7 +28,7 @@ public interface StepContext {
     /// @return false unless the retry or rollback said so
     boolean overwrites();
 
-    /// Makes sure by consensus that this driver still holds the office.
+    /// Makes sure by consensus that this driver is still the leader.
     void confirm() throws InterruptedException;
 
     /// Stores the state before the change in the checkpoint store. Call it before the first write.

@@ -1,4 +1,4 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Versioned;
 import java.util.ArrayList;
@@ -23,80 +23,80 @@ import org.jspecify.annotations.Nullable;
 /// still needs, is passed. A task takes all its locks at once, and otherwise only waits for earlier plans, so there
 /// is no deadlock. A plan that has failed or is paused reserves nothing, so that a fix can overtake it.
 final class Schedule {
-    private final Map<String, PlanBook> plans = new HashMap<>();
+    private final Map<String, PlanTasks> plans = new HashMap<>();
 
     /// The tasks whose plan is not stored yet. A large plan is stored in parts, and its own record last.
-    private final Map<String, List<Versioned<TaskRecord>>> early = new HashMap<>();
+    private final Map<String, List<Versioned<TaskRecord>>> tasksWithoutPlan = new HashMap<>();
 
-    private final Map<String, NavigableSet<PlanBook>> queues = new LinkedHashMap<>();
+    private final Map<String, NavigableSet<PlanTasks>> queues = new LinkedHashMap<>();
     private final Map<String, BitSet> slots = new HashMap<>();
     private final Map<String, TaskRecord> held = new HashMap<>();
 
     /// For each lock, how many waiting tasks of each plan need it.
-    private final Map<String, NavigableMap<PlanBook, Integer>> wanted = new HashMap<>();
+    private final Map<String, NavigableMap<PlanTasks, Integer>> wanted = new HashMap<>();
 
     /// For each lock of a whole plan, the plans that move or hold something.
-    private final Map<String, NavigableSet<PlanBook>> claimed = new HashMap<>();
+    private final Map<String, NavigableSet<PlanTasks>> claimed = new HashMap<>();
 
     record Admission(Versioned<TaskRecord> task, TaskRecord.Slot slot) {}
 
     private record Obstacle(String lock, String owner) {}
 
-    Optional<PlanBook> plan(String id) {
+    Optional<PlanTasks> plan(String id) {
         return Optional.ofNullable(plans.get(id));
     }
 
-    List<PlanBook> plans() {
-        return plans.values().stream().sorted(PlanBook.BY_TICKET).toList();
+    List<PlanTasks> plans() {
+        return plans.values().stream().sorted(PlanTasks.BY_SUBMISSION).toList();
     }
 
     /// The ids of the plans that have tasks, but no record of their own.
     Set<String> incomplete() {
-        return Set.copyOf(early.keySet());
+        return Set.copyOf(tasksWithoutPlan.keySet());
     }
 
     void addPlan(Versioned<PlanRecord> plan) {
-        plans.putIfAbsent(plan.value().id(), new PlanBook(plan));
-        Optional.ofNullable(early.remove(plan.value().id())).orElse(List.of()).forEach(this::put);
+        plans.putIfAbsent(plan.value().id(), new PlanTasks(plan));
+        Optional.ofNullable(tasksWithoutPlan.remove(plan.value().id())).orElse(List.of()).forEach(this::put);
     }
 
     void removePlan(String id) {
-        early.remove(id);
-        Optional.ofNullable(plans.remove(id)).ifPresent(book -> {
-            book.tasks().forEach(task -> account(book, task.value(), false));
-            file(queues, book.plan().queue(), book, false);
-            book.plan().locks().forEach(lock -> file(claimed, lock, book, false));
+        tasksWithoutPlan.remove(id);
+        Optional.ofNullable(plans.remove(id)).ifPresent(planTasks -> {
+            planTasks.tasks().forEach(task -> countLocksAndSlot(planTasks, task.value(), false));
+            updateIndex(queues, planTasks.plan().queue(), planTasks, false);
+            planTasks.plan().locks().forEach(lock -> updateIndex(claimed, lock, planTasks, false));
         });
     }
 
     /// Takes a version of a task, unless a later one is known.
     void put(Versioned<TaskRecord> task) {
-        @Nullable PlanBook book = plans.get(task.value().plan());
-        if (book == null) {
-            early.computeIfAbsent(task.value().plan(), _ -> new ArrayList<>()).add(task);
+        @Nullable PlanTasks planTasks = plans.get(task.value().plan());
+        if (planTasks == null) {
+            tasksWithoutPlan.computeIfAbsent(task.value().plan(), _ -> new ArrayList<>()).add(task);
             return;
         }
-        Optional<Versioned<TaskRecord>> before = book.latest(task.value());
+        Optional<Versioned<TaskRecord>> before = planTasks.latest(task.value());
         if (before.isEmpty() || before.get().revision() < task.revision()) {
-            before.ifPresent(old -> account(book, old.value(), false));
-            account(book, task.value(), true);
-            book.put(task);
-            file(queues, book.plan().queue(), book, book.moves());
-            book.plan().locks().forEach(lock -> file(claimed, lock, book, book.moves() || book.holds()));
+            before.ifPresent(old -> countLocksAndSlot(planTasks, old.value(), false));
+            countLocksAndSlot(planTasks, task.value(), true);
+            planTasks.put(task);
+            updateIndex(queues, planTasks.plan().queue(), planTasks, planTasks.isActive());
+            planTasks.plan().locks().forEach(lock -> updateIndex(claimed, lock, planTasks, planTasks.isActive() || planTasks.holdsLocks()));
         }
     }
 
-    private void account(PlanBook book, TaskRecord task, boolean adds) {
+    private void countLocksAndSlot(PlanTasks planTasks, TaskRecord task, boolean adds) {
         task.tenure().map(TaskRecord.Tenure::slot).ifPresent(slot -> {
             slots.computeIfAbsent(slot.queue(), _ -> new BitSet()).set(slot.number(), adds);
-            slots.remove(slot.queue(), new BitSet());
+            slots.remove(slot.queue(), new BitSet()); // only if no slot is taken, so that ended queues leave nothing
         });
         for (String lock : task.assignment().locks()) {
             if (task.waits()) {
-                Map<PlanBook, Integer> counts = wanted.computeIfAbsent(lock, _ -> new TreeMap<>(PlanBook.BY_TICKET));
-                counts.merge(book, adds ? 1 : -1, Integer::sum);
-                counts.remove(book, 0);
-                wanted.remove(lock, Collections.<PlanBook, Integer>emptyNavigableMap());
+                Map<PlanTasks, Integer> counts = wanted.computeIfAbsent(lock, _ -> new TreeMap<>(PlanTasks.BY_SUBMISSION));
+                counts.merge(planTasks, adds ? 1 : -1, Integer::sum);
+                counts.remove(planTasks, 0);
+                wanted.remove(lock, Collections.<PlanTasks, Integer>emptyNavigableMap());
             } else if (task.tenure().isPresent() && adds) {
                 held.put(lock, task);
             } else if (task.tenure().isPresent()) {
@@ -105,14 +105,14 @@ final class Schedule {
         }
     }
 
-    private static void file(Map<String, NavigableSet<PlanBook>> index, String key, PlanBook book, boolean belongs) {
-        NavigableSet<PlanBook> books = index.computeIfAbsent(key, _ -> new TreeSet<>(PlanBook.BY_TICKET));
+    private static void updateIndex(Map<String, NavigableSet<PlanTasks>> index, String key, PlanTasks planTasks, boolean belongs) {
+        NavigableSet<PlanTasks> indexed = index.computeIfAbsent(key, _ -> new TreeSet<>(PlanTasks.BY_SUBMISSION));
         if (belongs) {
-            books.add(book);
+            indexed.add(planTasks);
         } else {
-            books.remove(book);
+            indexed.remove(planTasks);
         }
-        if (books.isEmpty()) {
+        if (indexed.isEmpty()) {
             index.remove(key);
         }
     }
@@ -121,17 +121,17 @@ final class Schedule {
     List<Admission> admissions(int max) {
         List<Admission> admitted = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        queues.forEach((queue, books) -> {
+        queues.forEach((queue, indexed) -> {
             BitSet used = (BitSet) slots.getOrDefault(queue, new BitSet()).clone();
-            for (PlanBook book : books) {
-                boolean hasRoom = book.visitDue(task -> {
+            for (PlanTasks planTasks : indexed) {
+                boolean hasRoom = planTasks.visitDue(task -> {
                     if (admitted.size() >= max
-                            || used.cardinality() >= book.plan().maxConcurrency()) {
+                            || used.cardinality() >= planTasks.plan().maxConcurrency()) {
                         return false;
                     } else if (Collections.disjoint(taken, task.assignment().locks())
-                            && obstacle(book, task).isEmpty()) {
+                            && obstacle(planTasks, task).isEmpty()) {
                         admitted.add(new Admission(
-                                book.latest(task).orElseThrow(), new TaskRecord.Slot(queue, used.nextClearBit(0))));
+                                planTasks.latest(task).orElseThrow(), new TaskRecord.Slot(queue, used.nextClearBit(0))));
                         used.set(used.nextClearBit(0));
                         taken.addAll(task.assignment().locks());
                     }
@@ -145,8 +145,8 @@ final class Schedule {
         return admitted;
     }
 
-    private Optional<Obstacle> obstacle(PlanBook book, TaskRecord task) {
-        for (List<String> locks : List.of(task.assignment().locks(), book.plan().locks())) {
+    private Optional<Obstacle> obstacle(PlanTasks planTasks, TaskRecord task) {
+        for (List<String> locks : List.of(task.assignment().locks(), planTasks.plan().locks())) {
             for (String lock : locks) {
                 @Nullable TaskRecord holder = held.get(lock);
                 if (holder != null
@@ -154,42 +154,42 @@ final class Schedule {
                                 || task.assignment().locks().contains(lock))) {
                     return Optional.of(new Obstacle(lock, holder.plan()));
                 }
-                Optional<PlanBook> rival = rival(book, lock);
-                if (rival.isPresent()) {
-                    return Optional.of(new Obstacle(lock, rival.get().plan().id()));
+                Optional<PlanTasks> planAhead = planAhead(planTasks, lock);
+                if (planAhead.isPresent()) {
+                    return Optional.of(new Obstacle(lock, planAhead.get().plan().id()));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private Optional<PlanBook> rival(PlanBook book, String lock) {
-        for (PlanBook other :
+    private Optional<PlanTasks> planAhead(PlanTasks planTasks, String lock) {
+        for (PlanTasks other :
                 wanted.getOrDefault(lock, Collections.emptyNavigableMap()).keySet()) {
-            if (other.ticket() >= book.ticket()) {
+            if (other.submittedRevision() >= planTasks.submittedRevision()) {
                 break;
-            } else if (other.moves()) {
+            } else if (other.isActive()) {
                 return Optional.of(other);
             }
         }
         return claimed.getOrDefault(lock, Collections.emptyNavigableSet()).stream()
-                .filter(other -> other.ticket() < book.ticket() || (!other.equals(book) && other.holds()))
+                .filter(other -> other.submittedRevision() < planTasks.submittedRevision() || (!other.equals(planTasks) && other.holdsLocks()))
                 .findFirst();
     }
 
     /// Says what a waiting task waits for.
-    String explain(PlanBook book, TaskRecord task) {
-        int used = slots.getOrDefault(book.plan().queue(), new BitSet()).cardinality();
+    String explain(PlanTasks planTasks, TaskRecord task) {
+        int used = slots.getOrDefault(planTasks.plan().queue(), new BitSet()).cardinality();
         return "waits for "
-                + book.waveBefore(task)
+                + planTasks.waveBefore(task)
                         .map(other -> "wave " + other.assignment().wave() + " (" + other.tenant() + ": "
                                 + other.state().text() + ")")
-                        .or(() -> obstacle(book, task)
+                        .or(() -> obstacle(planTasks, task)
                                 .map(it -> "the lock '" + it.lock() + "' of the plan " + it.owner()))
                         .orElse(
-                                used >= book.plan().maxConcurrency()
+                                used >= planTasks.plan().maxConcurrency()
                                         ? "a slot: " + used + " of "
-                                                + book.plan().maxConcurrency() + " are taken by running or paused tasks"
+                                                + planTasks.plan().maxConcurrency() + " are taken by running or paused tasks"
                                         : "a driver");
     }
 }

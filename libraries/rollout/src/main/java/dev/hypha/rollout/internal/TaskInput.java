@@ -1,11 +1,11 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /// What happens to a task.
-sealed interface TaskInput {
+public sealed interface TaskInput {
 
     /// The orders of operators.
     enum Verb {
@@ -24,11 +24,7 @@ sealed interface TaskInput {
     ///
     /// @param afresh for a retry
     /// @param overwrite for a retry or a rollback
-    record Order(Verb verb, boolean afresh, boolean overwrite) implements TaskInput {
-        static Order to(Verb verb) {
-            return new Order(verb, false, false);
-        }
-    }
+    record Order(Verb verb, boolean afresh, boolean overwrite) implements TaskInput {}
 
     /// The task gets its turn.
     record Admit(TaskRecord.Tenure tenure) implements TaskInput {}

@@ -1,16 +1,17 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
+import dev.hypha.rollout.RolloutEvent;
 import dev.hypha.spi.ServiceMetrics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// What the driver of a node counts. Neither tenants nor plans are labels. Thread safe.
-final class DriverMetrics {
+public final class DriverMetrics {
     private final Map<RolloutEvent.Kind, Long> counts = new ConcurrentHashMap<>();
     private volatile Optional<Heartbeat> heartbeat = Optional.empty();
 
-    void register(ServiceMetrics metrics) {
+    public void register(ServiceMetrics metrics) {
         metrics.provide(
                 "hypha.rollout.tasks.active",
                 () -> heartbeat.map(Heartbeat::active).orElse(0L));
@@ -29,8 +30,8 @@ final class DriverMetrics {
                 .forEach((name, kind) -> metrics.provide("hypha.rollout." + name, () -> counts.getOrDefault(kind, 0L)));
     }
 
-    /// Sets the heartbeat of the current term, or none.
-    void follow(Optional<Heartbeat> current) {
+    /// Sets the heartbeat of the current session, or none.
+    void setHeartbeat(Optional<Heartbeat> current) {
         heartbeat = current;
     }
 

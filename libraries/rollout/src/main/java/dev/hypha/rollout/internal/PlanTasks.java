@@ -1,6 +1,8 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Versioned;
+import dev.hypha.rollout.PlanSummary;
+import dev.hypha.rollout.RolloutState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -16,13 +18,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// The tasks of one plan, indexed for the [Schedule]. Waves go forward in ascending order, and back in descending.
-final class PlanBook {
-    static final Comparator<PlanBook> BY_TICKET = Comparator.comparingLong(PlanBook::ticket);
+final class PlanTasks {
+    static final Comparator<PlanTasks> BY_SUBMISSION = Comparator.comparingLong(PlanTasks::submittedRevision);
 
     private final Versioned<PlanRecord> plan;
     private final NavigableMap<Integer, Versioned<TaskRecord>> tasks = new TreeMap<>();
     private final NavigableSet<TaskRecord> queued = index();
-    private final NavigableSet<TaskRecord> returning = index();
+    private final NavigableSet<TaskRecord> rollbackQueued = index();
     private final NavigableSet<TaskRecord> incomplete = index();
 
     /// Those that run, or wait for their rollback.
@@ -30,7 +32,7 @@ final class PlanBook {
 
     private final NavigableSet<TaskRecord> holding = index();
 
-    PlanBook(Versioned<PlanRecord> plan) {
+    PlanTasks(Versioned<PlanRecord> plan) {
         this.plan = plan;
     }
 
@@ -43,7 +45,7 @@ final class PlanBook {
     }
 
     /// The plan's place in the order of the log.
-    long ticket() {
+    long submittedRevision() {
         return plan.revision();
     }
 
@@ -59,15 +61,15 @@ final class PlanBook {
     void put(Versioned<TaskRecord> stored) {
         TaskRecord task = stored.value();
         tasks.put(task.assignment().index(), stored);
-        file(queued, task, task.state() == RolloutState.QUEUED);
-        file(returning, task, task.state() == RolloutState.ROLLBACK_QUEUED);
-        file(incomplete, task, task.state() != RolloutState.COMPLETED);
-        file(busy, task, task.runs() || task.state() == RolloutState.ROLLBACK_QUEUED);
-        file(holding, task, task.tenure().isPresent());
+        updateIndex(queued, task, task.state() == RolloutState.QUEUED);
+        updateIndex(rollbackQueued, task, task.state() == RolloutState.ROLLBACK_QUEUED);
+        updateIndex(incomplete, task, task.state() != RolloutState.COMPLETED);
+        updateIndex(busy, task, task.runs() || task.state() == RolloutState.ROLLBACK_QUEUED);
+        updateIndex(holding, task, task.tenure().isPresent());
     }
 
-    private static void file(Set<TaskRecord> index, TaskRecord task, boolean belongs) {
-        index.remove(task);
+    private static void updateIndex(Set<TaskRecord> index, TaskRecord task, boolean belongs) {
+        index.remove(task); // a set would keep the older version of the task
         if (belongs) {
             index.add(task);
         }
@@ -81,8 +83,8 @@ final class PlanBook {
 
     /// Visits the waiting tasks whose wave has its turn, rollbacks first. Returns false once the visitor does.
     boolean visitDue(Predicate<TaskRecord> visitor) {
-        for (Set<TaskRecord> line : List.of(returning.descendingSet(), queued)) {
-            for (TaskRecord task : line) {
+        for (Set<TaskRecord> waiting : List.of(rollbackQueued.descendingSet(), queued)) {
+            for (TaskRecord task : waiting) {
                 if (waveBefore(task).isPresent()) {
                     break;
                 } else if (!visitor.test(task)) {
@@ -94,12 +96,12 @@ final class PlanBook {
     }
 
     /// Whether the plan continues without an order.
-    boolean moves() {
+    boolean isActive() {
         return !busy.isEmpty()
                 || (!queued.isEmpty() && waveBefore(queued.first()).isEmpty());
     }
 
-    boolean holds() {
+    boolean holdsLocks() {
         return !holding.isEmpty();
     }
 
@@ -109,7 +111,7 @@ final class PlanBook {
         Map<String, Integer> named = new LinkedHashMap<>();
         counts.forEach((state, count) -> named.put(state.text(), count));
         RolloutState state = counts.keySet().stream()
-                .filter(each -> each != RolloutState.QUEUED || moves())
+                .filter(each -> each != RolloutState.QUEUED || isActive())
                 .findFirst()
                 .orElse(RolloutState.CANCELLED);
         return new PlanSummary(plan().id(), plan().name(), plan().submitted(), state, named);

@@ -1,16 +1,18 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
+import dev.hypha.rollout.PlanStatus;
+import dev.hypha.rollout.RolloutState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A task as it is stored. Only [TaskMachine] changes it.
+/// A task as it is stored. Only [TaskMachine] changes it. The names of all components are keys of stored JSON.
 ///
 /// @param wish the order that takes effect at the end of the stage
 /// @param tenure present while it holds its locks and its slot
 /// @param reason why it has failed
 /// @param sequence the number of its last event
-record TaskRecord(
+public record TaskRecord(
         Assignment assignment,
         RolloutState state,
         Optional<TaskInput.Verb> wish,
@@ -25,7 +27,7 @@ record TaskRecord(
     /// The part that never changes.
     ///
     /// @param index its place in the plan; the tasks are sorted by wave
-    record Assignment(
+    public record Assignment(
             String plan, String tenant, int index, int wave, Map<String, Object> settings, List<String> locks) {}
 
     /// A place among the running tasks of a queue.
@@ -40,6 +42,27 @@ record TaskRecord(
     /// @param step the number of the stage's steps stands for its health check and checkpoint
     /// @param verified false until a retry has looked for conflicts
     record Position(int attempt, int stage, int step, boolean verified, boolean overwrites) {
+        /// The first step of the first attempt, which has no earlier changes to verify.
+        static final Position START = new Position(1, 0, 0, true, false);
+
+        /// The beginning of a retry. One that may overwrite need not look for conflicts.
+        Position retry(int fromStage, boolean overwrite) {
+            return new Position(attempt + 1, fromStage, 0, overwrite, overwrite);
+        }
+
+        /// The beginning of a rollback. Its stage and step are chosen when it starts.
+        Position rollback() {
+            return new Position(attempt + 1, 0, 0, true, overwrites);
+        }
+
+        Position afterVerification() {
+            return new Position(attempt, stage, 0, true, overwrites);
+        }
+
+        Position overwriting(boolean overwrite) {
+            return new Position(attempt, stage, step, verified, overwrite);
+        }
+
         Position at(int nextStage, int nextStep) {
             return new Position(attempt, nextStage, nextStep, verified, overwrites);
         }
@@ -48,7 +71,16 @@ record TaskRecord(
     /// A stage of the task.
     ///
     /// @param begun how many of its steps may have changed something, in any attempt
-    record StageRecord(String name, int steps, int begun, RolloutState state, String health) {}
+    record StageRecord(String name, int steps, int begun, RolloutState state, String health) {
+        static StageRecord queued(String name, int steps) {
+            return new StageRecord(name, steps, 0, RolloutState.QUEUED, "");
+        }
+
+        /// The stage before a retry. What has begun is kept, because a rollback must still restore it.
+        StageRecord queuedAgain() {
+            return new StageRecord(name, steps, begun, RolloutState.QUEUED, "");
+        }
+    }
 
     /// What the steps have stored.
     ///
@@ -59,7 +91,9 @@ record TaskRecord(
             Optional<Long> checkpoint,
             Optional<Map<String, String>> outputs,
             Map<String, String> notes,
-            boolean untidy) {}
+            boolean untidy) {
+        static final Memory EMPTY = new Memory(Optional.empty(), Optional.empty(), Map.of(), false);
+    }
 
     String id() {
         return plan() + "/" + tenant();

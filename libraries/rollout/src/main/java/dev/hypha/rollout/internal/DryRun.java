@@ -1,8 +1,6 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
-import dev.hypha.rollout.internal.HealthPoll;
-import dev.hypha.rollout.internal.Parts;
-import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.PlanPreview;
 import dev.hypha.rollout.spi.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +11,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /// Asks the steps of a checked plan what they would change.
-record DryRun(Parts parts, PlanRecord plan) {
+record DryRun(ExtensionRegistry registry, PlanRecord plan) {
     private static final int TENANTS_AT_ONCE = 16;
     private static final int VALUE_LENGTH_MAX = 2000;
 
@@ -28,7 +26,7 @@ record DryRun(Parts parts, PlanRecord plan) {
     }
 
     private PlanPreview.TaskPreview task(TaskRecord.Assignment task) {
-        TenantPlan resolved = new TenantPlan(parts, plan, task, _ -> {});
+        TenantPlan resolved = new TenantPlan(registry, plan, task, _ -> {});
         Map<String, byte[]> assumed = new HashMap<>();
         return new PlanPreview.TaskPreview(
                 task.tenant(),

@@ -1,10 +1,8 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.rollout.internal.Document;
-import dev.hypha.rollout.internal.Parts;
-import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.PlanPreview;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.text.Options;
 import dev.hypha.text.YamlValues;
@@ -28,7 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Checks a plan on a driver, and turns it into what is stored. It reports all mistakes together.
-final class PlanReader {
+public final class PlanReader {
+    /// The characters of the longest plan.
+    public static final int LENGTH_MAX = 3_000_000;
+
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}");
     private static final int TENANTS_MAX = 20_000;
     private static final int STAGES_MAX = 50;
@@ -43,28 +44,37 @@ final class PlanReader {
 
     private static final int STAGE_BYTES = 180;
 
-    private final Parts parts;
+    private final ExtensionRegistry registry;
 
     /// Each mistake, with the tenants that have it.
     private final Map<String, Set<String>> problems = new LinkedHashMap<>();
 
     /// What a driver answers. Either the problems or the plan are empty.
-    record Checked(
+    public record Checked(
             List<String> problems,
             Optional<PlanRecord> plan,
             List<TaskRecord.Assignment> tasks,
-            Optional<PlanPreview> preview) {}
+            Optional<PlanPreview> preview) {
+        static Checked refused(List<String> problems) {
+            return new Checked(problems, Optional.empty(), List.of(), Optional.empty());
+        }
 
-    PlanReader(Parts parts) {
-        this.parts = parts;
+        /// Replaces the tasks by what they would change.
+        public Checked withPreview(ExtensionRegistry registry) {
+            return new Checked(problems, plan, List.of(), plan.map(valid -> new DryRun(registry, valid).of(tasks)));
+        }
+    }
+
+    public PlanReader(ExtensionRegistry registry) {
+        this.registry = registry;
     }
 
     /// Checks a plan.
     ///
     /// @param suffix the end of its id
     /// @param application the driver's settings
-    Checked read(Plan plan, String suffix, Map<String, String> application) {
-        Optional<Checked> read = YamlValues.read(plan.text(), "the plan", Plan.LENGTH_MAX, this::problem)
+    public Checked read(String plan, String suffix, Map<String, String> application) {
+        Optional<Checked> read = YamlValues.read(plan, "the plan", LENGTH_MAX, this::problem)
                 .map(tree -> read(new Options("", tree, this::problem), suffix, application));
         if (problems.isEmpty()) {
             return read.orElseThrow();
@@ -76,7 +86,7 @@ final class PlanReader {
                         ? ""
                         : " (for " + tenants.iterator().next()
                                 + (tenants.size() > 1 ? " and " + (tenants.size() - 1) + " more" : "") + ")")));
-        return new Checked(lines, Optional.empty(), List.of(), Optional.empty());
+        return Checked.refused(lines);
     }
 
     private Checked read(Options root, String suffix, Map<String, String> application) {
@@ -102,6 +112,7 @@ final class PlanReader {
         }
         root.refuseUnknown();
 
+        // What several tenants touch becomes a lock of the whole plan.
         Set<String> seen = new HashSet<>();
         Set<String> locks = new TreeSet<>(typed.locks());
         tasks.forEach(
@@ -132,7 +143,7 @@ final class PlanReader {
         List<Stage> stages = new ArrayList<>();
         for (Options stage : elements(root, "stages", STAGES_MAX)) {
             if (stage.value("type").isPresent()) {
-                stages.addAll(parts.createStages(stage));
+                stages.addAll(registry.createStages(stage));
                 continue;
             }
             Map<String, Object> health = stage.value("health").orElse("") instanceof String type && !type.isEmpty()
@@ -177,7 +188,7 @@ final class PlanReader {
     private List<String> checkSteps(PlanRecord plan, TaskRecord.Assignment tenant) {
         Consumer<String> own = text ->
                 problems.computeIfAbsent(text, _ -> new LinkedHashSet<>()).add(tenant.tenant());
-        TenantPlan resolved = new TenantPlan(parts, plan, tenant, own);
+        TenantPlan resolved = new TenantPlan(registry, plan, tenant, own);
         Set<String> locks =
                 new LinkedHashSet<>(List.of("tenant " + tenant.tenant().toLowerCase(Locale.ROOT)));
         var unusedVersion = resolved.version();

@@ -1,32 +1,38 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Versioned;
+import dev.hypha.rollout.PlanStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /// Puts the status of a plan together from its tasks, the schedule and the heartbeat.
-record StatusReader(Ledger ledger, String id) {
+public record StatusReader(PlanStore planStore, String id) {
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    PlanBook book() throws InterruptedException {
-        PlanBook book = new PlanBook(ledger.plan(id));
-        ledger.tasks(id).forEach(book::put);
-        return book;
+    PlanTasks tasks() throws InterruptedException {
+        PlanTasks planTasks = new PlanTasks(planStore.plan(id));
+        planStore.tasks(id).forEach(planTasks::put);
+        return planTasks;
     }
 
-    PlanStatus status() throws InterruptedException {
-        PlanBook alone = book();
+    /// Whether the plan continues without an order.
+    public boolean isActive() throws InterruptedException {
+        return tasks().isActive();
+    }
+
+    public PlanStatus status() throws InterruptedException {
+        PlanTasks alone = tasks();
         // Only a waiting task needs the other plans, to say what it waits for.
         Schedule schedule = alone.tasks().stream().anyMatch(task -> task.value().waits())
-                ? Ledger.scheduleOf(ledger.states.list(Ledger.STATE))
+                ? PlanStore.scheduleOf(planStore.states.list(PlanStore.STATE))
                 : new Schedule();
-        PlanBook book = schedule.plan(id).orElse(alone);
-        Optional<Ledger.Beat> beat = ledger.beats.get(Ledger.HEARTBEAT).map(Versioned::value);
-        var good = ledger.good.list(Ledger.GOOD).all();
+        PlanTasks planTasks = schedule.plan(id).orElse(alone);
+        Optional<PlanStore.Beat> beat = planStore.beats.get(PlanStore.HEARTBEAT).map(Versioned::value);
+        var good = planStore.good.list(PlanStore.GOOD).all();
         return new PlanStatus(
-                book.summary(),
-                book.tasks().stream()
+                planTasks.summary(),
+                planTasks.tasks().stream()
                         .map(Versioned::value)
                         .map(task -> new PlanStatus.TenantStatus(
                                 task.tenant(),
@@ -34,7 +40,7 @@ record StatusReader(Ledger ledger, String id) {
                                 task.state(),
                                 task.wish().map(TaskInput.Verb::text),
                                 task.waits()
-                                        ? schedule.explain(book, task)
+                                        ? schedule.explain(planTasks, task)
                                         : task.runs()
                                                 ? beat.map(last -> progress(task, last))
                                                         .orElse("")
@@ -43,15 +49,15 @@ record StatusReader(Ledger ledger, String id) {
                                         .map(stage ->
                                                 new PlanStatus.StageStatus(stage.name(), stage.state(), stage.health()))
                                         .toList(),
-                                Optional.ofNullable(good.get(Ledger.GOOD + task.tenant()))
+                                Optional.ofNullable(good.get(PlanStore.GOOD + task.tenant()))
                                         .flatMap(versions -> versions.value().latest()),
                                 task.times(),
                                 TaskGuards.accepted(task)))
                         .toList(),
-                beat.map(Ledger.Beat::driver));
+                beat.map(PlanStore.Beat::driver));
     }
 
-    private static String progress(TaskRecord task, Ledger.Beat beat) {
+    private static String progress(TaskRecord task, PlanStore.Beat beat) {
         Duration age = Duration.between(beat.driver().at(), Instant.now());
         return age.compareTo(SILENCE) > 0
                 ? "waits for a driver: " + beat.driver().node() + " has been silent for " + age.toSeconds() + " s"

@@ -1,5 +1,6 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
+import dev.hypha.NodeId;
 import dev.hypha.coordination.Change;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.Coordination;
@@ -7,6 +8,11 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
+import dev.hypha.rollout.PlanStatus;
+import dev.hypha.rollout.PlanSummary;
+import dev.hypha.rollout.RolloutEvent;
+import dev.hypha.rollout.RolloutException;
+import dev.hypha.rollout.RolloutState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,9 +29,9 @@ import java.util.stream.Stream;
 ///
 /// The lock of a tenant is a register and has no TTL, because it must outlast drivers and pauses. The write that
 /// starts a task creates it, and the write that ends the task deletes it. Slots work the same way.
-final class Ledger {
-    static final String SPACE = "rollout";
-    static final String OFFICE = SPACE + "/driver";
+public final class PlanStore {
+    public static final String SPACE = "rollout";
+    static final String DRIVER_LOCK = SPACE + "/driver";
     static final String STATE = "state/";
     static final String PLANS = STATE + "plan/";
     static final String TASKS = STATE + "task/";
@@ -62,13 +68,34 @@ final class Ledger {
     /// A heartbeat with the progress of each running task.
     record Beat(PlanStatus.DriverBeat driver, Map<String, String> progress) {}
 
-    Ledger(Coordination coordination) {
+    public PlanStore(Coordination coordination) {
         this.coordination = coordination;
         this.states = coordination.registers(SPACE, Stored.class);
         this.events = coordination.registers(SPACE, RolloutEvent.class);
         this.good = coordination.registers(SPACE, GoodVersions.class);
         this.beats = coordination.registers(SPACE, Beat.class);
         this.locks = coordination.registers(SPACE, String.class);
+    }
+
+    public Coordination coordination() {
+        return coordination;
+    }
+
+    /// The node of the last heartbeat.
+    public Optional<NodeId> lastDriver() throws InterruptedException {
+        return beats.get(HEARTBEAT).map(beat -> new NodeId(beat.value().driver().node()));
+    }
+
+    /// All plans, the latest first.
+    public List<PlanSummary> summaries() throws InterruptedException {
+        return scheduleOf(states.list(STATE)).plans().reversed().stream()
+                .map(PlanTasks::summary)
+                .toList();
+    }
+
+    /// The id of the plan that [#plan] finds.
+    public String idOf(String idOrName) throws InterruptedException {
+        return plan(idOrName).value().id();
     }
 
     static void enter(Schedule schedule, Stored stored, long revision) {
@@ -89,7 +116,7 @@ final class Ledger {
                 states.putting(PLANS + plan.id(), new Stored(Optional.of(plan), Optional.empty()), Condition.absent()));
     }
 
-    /// Deletes a plan's own record, and frees its room. The [Janitor] deletes the rest.
+    /// Deletes a plan's own record, and frees its room. The [PlanCleaner] deletes the rest.
     void remove(PlanRecord plan) throws InterruptedException {
         String key = PLANS + plan.id();
         for (var stored = states.get(key); stored.isPresent(); stored = states.get(key)) {
@@ -122,7 +149,7 @@ final class Ledger {
     Versioned<PlanRecord> plan(String idOrName) throws InterruptedException {
         String wanted = idOrName.strip();
         List<Versioned<PlanRecord>> found = states.list(PLANS + wanted).all().values().stream()
-                .map(Ledger::planOf)
+                .map(PlanStore::planOf)
                 .filter(each ->
                         each.value().id().equals(wanted) || each.value().name().equals(wanted))
                 .toList();
@@ -137,14 +164,14 @@ final class Ledger {
 
     List<Versioned<TaskRecord>> tasks(String plan) throws InterruptedException {
         return states.list(TASKS + plan + "/").all().values().stream()
-                .map(Ledger::taskOf)
+                .map(PlanStore::taskOf)
                 .sorted(Comparator.comparingInt(
                         task -> task.value().assignment().index()))
                 .toList();
     }
 
     Optional<Versioned<TaskRecord>> reload(TaskRecord task) throws InterruptedException {
-        return states.get(TASKS + task.id()).map(Ledger::taskOf);
+        return states.get(TASKS + task.id()).map(PlanStore::taskOf);
     }
 
     private static Versioned<PlanRecord> planOf(Versioned<Stored> stored) {
@@ -223,6 +250,7 @@ final class Ledger {
     private <T> void flush(List<Write> batch, Map<Integer, T> ends, ObjLongConsumer<T> committed)
             throws InterruptedException {
         if (!batch.isEmpty()) {
+            // The writes of a commit get consecutive revisions, and it returns the last one.
             long base = coordination.commit(batch) - batch.size();
             ends.forEach((end, item) -> committed.accept(item, base + end));
         }

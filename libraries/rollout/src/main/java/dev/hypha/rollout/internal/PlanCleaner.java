@@ -1,9 +1,11 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
+import dev.hypha.rollout.RolloutEvent;
+import dev.hypha.rollout.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,12 +16,11 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps the space of rollouts from filling up. It deletes the oldest events, the remains of forgotten plans, and
 /// plans that ended long ago.
-final class Janitor implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
+public final class PlanCleaner implements Runnable {
+    private static final Logger LOG = DriverContext.LOG;
     private static final long EVENT_BYTES_MAX = 12 << 20;
     private static final int EVENT_BYTES = 250;
     private static final int CHANGES_BETWEEN_SWEEPS = 5000;
@@ -31,14 +32,14 @@ final class Janitor implements Runnable {
     private static final Set<RolloutState> FINAL =
             Set.of(RolloutState.COMPLETED, RolloutState.CANCELLED, RolloutState.ROLLED_BACK);
 
-    private final Ledger ledger;
-    private final TaskStore store;
+    private final PlanStore planStore;
+    private final TaskCheckpoints store;
     private final Semaphore wanted = new Semaphore(0);
     private final Map<String, Instant> firstSeen = new HashMap<>();
     private int changes;
 
-    Janitor(Ledger ledger, TaskStore store) {
-        this.ledger = ledger;
+    public PlanCleaner(PlanStore planStore, TaskCheckpoints store) {
+        this.planStore = planStore;
         this.store = store;
     }
 
@@ -46,7 +47,7 @@ final class Janitor implements Runnable {
         wanted.release();
     }
 
-    /// Only called by the term's thread.
+    /// Only called by the session's thread.
     void noteChange() {
         if (++changes % CHANGES_BETWEEN_SWEEPS == 0) {
             wake();
@@ -67,30 +68,30 @@ final class Janitor implements Runnable {
                 }
             }
         } catch (InterruptedException e) {
-            // the term has ended
+            // the session has ended
         }
     }
 
-    void sweep(Instant now, long eventBytesMax) throws InterruptedException {
+    public void sweep(Instant now, long eventBytesMax) throws InterruptedException {
         List<String> surplus = new ArrayList<>();
         long bytes = 0;
-        for (RolloutEvent event : new EventFeed(ledger, "").after(0).reversed()) {
+        for (RolloutEvent event : new EventFeed(planStore, "").after(0).reversed()) {
             bytes += EVENT_BYTES
                     + 2L * event.id().length()
                     + event.details().toString().length();
             if (bytes > eventBytesMax) {
-                surplus.add(Ledger.EVENTS + event.id());
+                surplus.add(PlanStore.EVENTS + event.id());
             }
         }
-        ledger.delete(surplus.reversed());
+        planStore.delete(surplus.reversed());
 
-        Schedule schedule = Ledger.scheduleOf(ledger.states.list(Ledger.STATE));
-        for (PlanBook book : schedule.plans()) {
-            if (book.tasks().stream()
+        Schedule schedule = PlanStore.scheduleOf(planStore.states.list(PlanStore.STATE));
+        for (PlanTasks planTasks : schedule.plans()) {
+            if (planTasks.tasks().stream()
                     .map(Versioned::value)
                     .allMatch(task -> FINAL.contains(task.state())
                             && task.times().endedAt().orElse(now).plus(KEPT).isBefore(now))) {
-                ledger.remove(book.plan());
+                planStore.remove(planTasks.plan());
             }
         }
         firstSeen.keySet().retainAll(schedule.incomplete());
@@ -105,26 +106,28 @@ final class Janitor implements Runnable {
     }
 
     private void deleteRemains(String plan, boolean abandoned) throws InterruptedException {
-        List<Versioned<TaskRecord>> tasks = ledger.tasks(plan);
+        List<Versioned<TaskRecord>> tasks = planStore.tasks(plan);
+        // A task with more than its first event has run, so its plan was forgotten and is not being submitted.
         if ((abandoned || tasks.stream().anyMatch(task -> task.value().sequence() > 1))
-                && ledger.states.get(Ledger.PLANS + plan).isEmpty()) {
+                && planStore.states.get(PlanStore.PLANS + plan).isEmpty()) {
             if (tasks.stream().anyMatch(task -> task.value().runs())) {
                 wake(); // a retry came just before the plan was forgotten; it must release its locks first
-                ledger.commitEach(
+                planStore.commitEach(
                         tasks.stream().filter(task -> task.value().runs()).toList(), this::failing, (_, _) -> {});
                 return;
             }
+            // The tasks go last: while one is left, the next sweep finds the plan and finishes this.
             store.forget(plan);
-            ledger.delete(ledger.events.list(Ledger.EVENTS + plan + "/").all().keySet());
-            ledger.delete(tasks.reversed().stream()
-                    .map(task -> Ledger.TASKS + task.value().id())
+            planStore.delete(planStore.events.list(PlanStore.EVENTS + plan + "/").all().keySet());
+            planStore.delete(tasks.reversed().stream()
+                    .map(task -> PlanStore.TASKS + task.value().id())
                     .toList());
         }
     }
 
     private List<Write> failing(Versioned<TaskRecord> task) {
         TaskInput failure = new TaskInput.Failed(TaskMachine.due(task.value()).orElseThrow(), "its plan was forgotten");
-        return ledger.writes(
+        return planStore.writes(
                 task.value().tenure(), TaskMachine.on(task.value(), failure, Instant.now()), task.unchanged());
     }
 }

@@ -1,6 +1,5 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
-import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeInfo;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.coordination.Change;
@@ -8,7 +7,6 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Versioned;
-import dev.hypha.rollout.internal.Parts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,119 +20,118 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The time in which one driver holds the office. One thread follows the stored state, admits tasks, and starts a
-/// [TaskRunner] for each task that has work. Every write carries the office's token.
-final class Term {
-    private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
+/// The time in which one driver is the leader. One thread does all of this:
+///
+/// 1. It follows the stored plans and tasks, and keeps them in a [Schedule].
+/// 2. It admits the tasks that the schedule lets start, by storing their transitions.
+/// 3. It starts a [TaskRunner] for each task that has work, also for those of the previous leader.
+///
+/// Every write carries the token of the leadership, so a driver that was replaced changes nothing.
+final class DriverSession {
+    private static final Logger LOG = DriverContext.LOG;
 
     /// The limit for all plans together. Each task may hold connections.
     private static final int RUNNING_MAX = 1024;
 
-    private final Tools tools;
-    private final Hold office;
+    private final DriverContext context;
+    private final Hold leadership;
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Map<String, TaskRunner> runners = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Janitor janitor;
+    private final PlanCleaner cleaner;
     private Schedule schedule = new Schedule();
-    private volatile CompletableFuture<Map<CheckpointKey, TaskStore.Saved>> restored =
+    private volatile CompletableFuture<Map<CheckpointKey, TaskCheckpoints.Saved>> restored =
             CompletableFuture.completedFuture(Map.of());
     private boolean mayAdmit;
 
-    /// What a driver works with.
-    record Tools(DistributedRuntime runtime, Ledger ledger, Parts parts, TaskStore store, DriverMetrics metrics) {
-        String node() {
-            return runtime.self().id().name();
-        }
+    DriverSession(DriverContext context, Hold leadership) {
+        this.context = context;
+        this.leadership = leadership;
+        this.cleaner = new PlanCleaner(context.planStore(), context.checkpoints());
     }
 
-    Term(Tools tools, Hold office) {
-        this.tools = tools;
-        this.office = office;
-        this.janitor = new Janitor(tools.ledger(), tools.store());
+    DriverContext context() {
+        return context;
     }
 
-    Tools tools() {
-        return tools;
-    }
-
-    Hold office() {
-        return office;
+    Hold leadership() {
+        return leadership;
     }
 
     /// Whether the driver is going away. A step that fails then has not failed by its own fault.
     boolean isEnding() {
-        return threads.isShutdown() || !office.valid() || tools.runtime().self().state() != NodeInfo.State.ACTIVE;
+        return threads.isShutdown() || !leadership.valid() || context.runtime().self().state() != NodeInfo.State.ACTIVE;
     }
 
-    /// The checkpoint of a task that this term has taken over, if it could be loaded.
-    Optional<TaskStore.Saved> restored(CheckpointKey key) {
+    /// The checkpoint of a task that this session has taken over, if it could be loaded.
+    Optional<TaskCheckpoints.Saved> restored(CheckpointKey key) {
         return Optional.ofNullable(restored.exceptionally(_ -> Map.of()).join().get(key));
     }
 
     void run() throws InterruptedException {
-        LOG.info("node {} drives rollouts, with token {}", tools.node(), office.token());
-        Heartbeat heartbeat = new Heartbeat(tools, office, runners.values());
-        Thread beating =
+        LOG.info("node {} drives rollouts, with token {}", context.node(), leadership.token());
+        Heartbeat heartbeat = new Heartbeat(context, leadership, runners.values());
+        Thread heartbeatThread =
                 Thread.ofPlatform().daemon().name("hypha-rollout-heartbeat").start(heartbeat);
-        tools.metrics().follow(Optional.of(heartbeat));
-        threads.execute(janitor);
+        context.metrics().setHeartbeat(Optional.of(heartbeat));
+        threads.execute(cleaner);
         try (Subscription _ =
-                tools.ledger().states.watch(Ledger.STATE, 0, change -> inbox.add(() -> changed(change)))) {
+                context.planStore().states.watch(PlanStore.STATE, 0, change -> inbox.add(() -> changed(change)))) {
             while (!isEnding()) {
-                List<Runnable> news = new ArrayList<>();
-                Optional.ofNullable(inbox.poll(1, TimeUnit.SECONDS)).ifPresent(news::add);
-                inbox.drainTo(news);
-                news.forEach(Runnable::run);
+                List<Runnable> changes = new ArrayList<>();
+                Optional.ofNullable(inbox.poll(1, TimeUnit.SECONDS)).ifPresent(changes::add);
+                inbox.drainTo(changes);
+                changes.forEach(Runnable::run);
                 admit();
             }
         } finally {
             threads.shutdownNow();
-            beating.interrupt();
-            tools.metrics().follow(Optional.empty());
-            tools.parts().close();
-            LOG.info("node {} no longer drives rollouts", tools.node());
+            heartbeatThread.interrupt();
+            context.metrics().setHeartbeat(Optional.empty());
+            context.registry().close();
+            LOG.info("node {} no longer drives rollouts", context.node());
         }
     }
 
-    private void changed(Change<Ledger.Stored> change) {
+    private void changed(Change<PlanStore.Stored> change) {
         switch (change) {
-            case Change.Reset<Ledger.Stored> all -> startOver(Ledger.scheduleOf(all));
-            case Change.Put<Ledger.Stored> put -> {
-                Ledger.enter(schedule, put.value(), put.revision());
-                put.value().task().ifPresent(this::attend);
+            case Change.Reset<PlanStore.Stored> all -> reset(PlanStore.scheduleOf(all));
+            case Change.Put<PlanStore.Stored> put -> {
+                PlanStore.enter(schedule, put.value(), put.revision());
+                put.value().task().ifPresent(this::startRunnerIfDue);
+                // A task that keeps running frees no slot and no lock, so it lets no other one start.
                 mayAdmit |= put.value().task().filter(TaskRecord::runs).isEmpty();
-                janitor.noteChange();
+                cleaner.noteChange();
             }
-            case Change.Deleted<Ledger.Stored> deleted -> {
+            case Change.Deleted<PlanStore.Stored> deleted -> {
                 schedule.removePlan(deleted.key().split("/", -1)[2]);
                 mayAdmit = true;
-                if (deleted.key().startsWith(Ledger.PLANS)) {
-                    janitor.wake();
+                if (deleted.key().startsWith(PlanStore.PLANS)) {
+                    cleaner.wake();
                 }
             }
         }
     }
 
-    private void startOver(Schedule stored) {
+    private void reset(Schedule stored) {
         schedule = stored;
         mayAdmit = true;
         List<TaskRecord> tasks = schedule.plans().stream()
-                .flatMap(book -> book.tasks().stream())
+                .flatMap(planTasks -> planTasks.tasks().stream())
                 .map(Versioned::value)
                 .toList();
+        // A lower token marks the checkpoint of an earlier leader; all of those are loaded in one request.
         List<CheckpointKey> keys = tasks.stream()
                 .filter(TaskRecord::runs)
-                .flatMap(task -> TaskStore.checkpointOf(task).stream())
-                .filter(key -> key.number() < office.token())
+                .flatMap(task -> TaskCheckpoints.checkpointOf(task).stream())
+                .filter(key -> key.number() < leadership.token())
                 .toList();
         if (!keys.isEmpty()) {
-            restored = CompletableFuture.supplyAsync(() -> tools.store().loadAll(keys), threads);
+            restored = CompletableFuture.supplyAsync(() -> context.checkpoints().loadAll(keys), threads);
         }
-        tasks.forEach(this::attend);
-        janitor.wake();
+        tasks.forEach(this::startRunnerIfDue);
+        cleaner.wake();
     }
 
     private void admit() throws InterruptedException {
@@ -147,36 +144,36 @@ final class Term {
                         each.task(),
                         TaskMachine.on(
                                 each.task().value(),
-                                new TaskInput.Admit(new TaskRecord.Tenure(each.slot(), tools.node(), office.token())),
+                                new TaskInput.Admit(new TaskRecord.Tenure(each.slot(), context.node(), leadership.token())),
                                 Instant.now())))
                 .toList();
         try {
-            tools.ledger()
+            context.planStore()
                     .commitEach(
                             starts,
-                            start -> tools.ledger()
+                            start -> context.planStore()
                                     .writes(
                                             Optional.empty(),
                                             start.transition(),
-                                            start.before().unchanged().and(office.condition())),
+                                            start.before().unchanged().and(leadership.condition())),
                             (start, revision) -> {
                                 schedule.put(new Versioned<>(start.transition().next(), revision));
-                                attend(start.transition().next());
+                                startRunnerIfDue(start.transition().next());
                             });
             mayAdmit = false;
         } catch (CoordinationException e) {
-            LOG.atLevel(Ledger.isConflict(e) ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.WARN)
+            LOG.atLevel(PlanStore.isConflict(e) ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.WARN)
                     .log("tasks could not start, and try again: {}", e.getMessage());
         }
     }
 
     /// Starts a runner if the task has work and none runs.
-    private void attend(TaskRecord known) {
+    private void startRunnerIfDue(TaskRecord known) {
         schedule.plan(known.plan())
-                .ifPresent(book -> book.latest(known)
+                .ifPresent(planTasks -> planTasks.latest(known)
                         .filter(task -> TaskMachine.due(task.value()).isPresent() && !runners.containsKey(known.id()))
                         .ifPresent(task -> {
-                            TaskRunner runner = new TaskRunner(this, book.plan(), task);
+                            TaskRunner runner = new TaskRunner(this, planTasks.plan(), task);
                             runners.put(known.id(), runner);
                             threads.execute(() -> {
                                 long reached = runner.run();
@@ -187,7 +184,7 @@ final class Term {
                                             .flatMap(now -> now.latest(known))
                                             .filter(now -> now.revision() >= reached)
                                             .isPresent()) {
-                                        attend(known); // an order may have come while the runner ended
+                                        startRunnerIfDue(known); // an order may have come while the runner ended
                                     }
                                 });
                             });

@@ -1,4 +1,4 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.rollout.spi.Stage;
 import java.time.Instant;
@@ -10,7 +10,7 @@ import java.util.Map;
 /// @param queue the plan's own id, unless it shares its limit with other plans
 /// @param settings those of the application, overridden by those of the plan
 /// @param bytes an estimate of the room that the plan and its tasks can take
-record PlanRecord(
+public record PlanRecord(
         String id,
         String name,
         Instant submitted,

@@ -1,10 +1,11 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Versioned;
-import dev.hypha.rollout.TaskInput.Verb;
+import dev.hypha.rollout.RolloutException;
+import dev.hypha.rollout.internal.TaskInput.Verb;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -21,28 +22,29 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the orders of operators to the tasks of a plan.
-record Orders(Ledger ledger, String plan) {
+public record OrderWriter(PlanStore planStore, String plan) {
     private static final int REASONS_SHOWN = 3;
-    private static final Duration OFFICE_TTL = Duration.ofSeconds(8);
+    private static final Duration DRIVER_LOCK_TTL = Duration.ofSeconds(8);
 
-    List<String> give(TaskInput.Order order, Set<String> tenants) throws InterruptedException {
+    /// Returns the tenants that accepted the order.
+    public List<String> give(TaskInput.Order order, Set<String> tenants) throws InterruptedException {
         List<Versioned<TaskRecord>> chosen = choose(tenants);
         Map<String, List<String>> refusals = new LinkedHashMap<>();
-        List<Versioned<TaskRecord>> willing = new ArrayList<>();
+        List<Versioned<TaskRecord>> accepting = new ArrayList<>();
         for (Versioned<TaskRecord> task : chosen) {
             TaskGuards.refusal(task.value(), order.verb())
                     .ifPresentOrElse(
                             why -> refusals.computeIfAbsent(why, _ -> new ArrayList<>())
                                     .add(task.value().tenant()),
-                            () -> willing.add(task));
+                            () -> accepting.add(task));
         }
-        if (order.verb() == Verb.CANCEL && willing.isEmpty() && chosen.stream().anyMatch(Orders::isCancelling)) {
+        if (order.verb() == Verb.CANCEL && accepting.isEmpty() && chosen.stream().anyMatch(OrderWriter::isCancelling)) {
             cancelWithoutDriver(); // the driver may have died since the first order
             return chosen.stream()
-                    .filter(Orders::isCancelling)
+                    .filter(OrderWriter::isCancelling)
                     .map(task -> task.value().tenant())
                     .toList();
-        } else if (willing.isEmpty() || (!tenants.isEmpty() && !refusals.isEmpty())) {
+        } else if (accepting.isEmpty() || (!tenants.isEmpty() && !refusals.isEmpty())) {
             throw RolloutException.Kind.REFUSED.because("the " + order.verb().text() + " of " + plan + " is refused"
                     + refusals.entrySet().stream()
                             .limit(REASONS_SHOWN)
@@ -55,7 +57,7 @@ record Orders(Ledger ledger, String plan) {
         }
         // The last tasks stop first, so that none starts in the slot of one that was just stopped.
         boolean forward = order.verb() == Verb.RESUME || order.verb() == Verb.RETRY;
-        Set<String> accepted = apply(forward ? willing : willing.reversed(), order, Condition.always());
+        Set<String> accepted = apply(forward ? accepting : accepting.reversed(), order, Condition.always());
         if (order.verb() == Verb.CANCEL) {
             cancelWithoutDriver();
         }
@@ -68,8 +70,8 @@ record Orders(Ledger ledger, String plan) {
     private List<Versioned<TaskRecord>> choose(Set<String> tenants) throws InterruptedException {
         Set<String> missing = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         tenants.forEach(name -> missing.add(name.strip()));
-        List<Versioned<TaskRecord>> chosen = ledger
-                .tasks(ledger.plan(plan).value().id())
+        List<Versioned<TaskRecord>> chosen = planStore
+                .tasks(planStore.plan(plan).value().id())
                 .stream()
                 .filter(task -> tenants.isEmpty() || missing.remove(task.value().tenant()))
                 .toList();
@@ -88,20 +90,20 @@ record Orders(Ledger ledger, String plan) {
         Deque<Versioned<TaskRecord>> open = new ArrayDeque<>(tasks);
         for (int atOnce = tasks.size(); !open.isEmpty(); ) {
             try {
-                ledger.commitEach(
+                planStore.commitEach(
                         open.stream().limit(atOnce).toList(),
-                        task -> ledger.writes(
+                        task -> planStore.writes(
                                 task.value().tenure(),
                                 TaskMachine.on(task.value(), input, Instant.now()),
                                 task.unchanged().and(fence)),
                         (_, _) -> changed.add(open.remove().value().tenant()));
                 atOnce = Math.min(tasks.size(), 2 * atOnce);
             } catch (CoordinationException e) {
-                if (!Ledger.isConflict(e)) {
+                if (!PlanStore.isConflict(e)) {
                     throw e;
                 }
                 atOnce = 1;
-                ledger.reload(open.remove().value())
+                planStore.reload(open.remove().value())
                         .filter(task -> !(input instanceof TaskInput.Order order)
                                 || TaskGuards.refusal(task.value(), order.verb())
                                         .isEmpty())
@@ -115,33 +117,33 @@ record Orders(Ledger ledger, String plan) {
         return task.value().wish().equals(Optional.of(Verb.CANCEL));
     }
 
-    /// Waits for a sign of life of a driver. If its office becomes free instead, ends the tasks under that office.
+    /// Waits for a sign of life of a driver. If the leadership becomes free instead, takes it and ends the tasks.
     private void cancelWithoutDriver() throws InterruptedException {
-        var lastBeat = ledger.beats.get(Ledger.HEARTBEAT);
-        while (!cancelling().isEmpty() && lastBeat.equals(ledger.beats.get(Ledger.HEARTBEAT))) {
+        var lastBeat = planStore.beats.get(PlanStore.HEARTBEAT);
+        while (!cancelling().isEmpty() && lastBeat.equals(planStore.beats.get(PlanStore.HEARTBEAT))) {
             try (@Nullable
-                    Hold office = ledger.coordination
-                            .tryLock(Ledger.OFFICE, OFFICE_TTL)
+                    Hold leadership = planStore.coordination
+                            .tryLock(PlanStore.DRIVER_LOCK, DRIVER_LOCK_TTL)
                             .orElse(null)) {
-                if (office == null) {
+                if (leadership == null) {
                     Thread.sleep(200);
                 } else {
-                    var unusedTenants = apply(cancelling(), new TaskInput.Stalled(), office.condition());
+                    var unusedTenants = apply(cancelling(), new TaskInput.Stalled(), leadership.condition());
                 }
             }
         }
     }
 
     private List<Versioned<TaskRecord>> cancelling() throws InterruptedException {
-        return ledger.tasks(plan).stream().filter(Orders::isCancelling).toList();
+        return planStore.tasks(plan).stream().filter(OrderWriter::isCancelling).toList();
     }
 
-    void forget() throws InterruptedException {
-        PlanBook book = new StatusReader(ledger, plan).book();
-        if (book.moves() || book.holds()) {
+    public void forget() throws InterruptedException {
+        PlanTasks planTasks = new StatusReader(planStore, plan).tasks();
+        if (planTasks.isActive() || planTasks.holdsLocks()) {
             throw RolloutException.Kind.REFUSED.because(
-                    "the plan " + plan + " has not ended (" + book.summary().counts() + "); cancel it first");
+                    "the plan " + plan + " has not ended (" + planTasks.summary().counts() + "); cancel it first");
         }
-        ledger.remove(book.plan());
+        planStore.remove(planTasks.plan());
     }
 }

@@ -1,5 +1,6 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
+import dev.hypha.rollout.RolloutState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,8 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.rollout.RolloutState;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

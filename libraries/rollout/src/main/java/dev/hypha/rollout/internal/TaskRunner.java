@@ -1,13 +1,13 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
-import dev.hypha.rollout.TaskInput.Work;
-import dev.hypha.rollout.internal.HealthPoll;
-import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.RolloutEvent;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.internal.TaskInput.Work;
 import dev.hypha.rollout.spi.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,31 +28,30 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /// Does the work that [TaskMachine] asks for, and stores each result, until the task has no more.
 final class TaskRunner {
-    private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
+    private static final Logger LOG = DriverContext.LOG;
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    private final Term term;
-    private final Ledger ledger;
-    private final TaskStore store;
+    private final DriverSession session;
+    private final PlanStore planStore;
+    private final TaskCheckpoints store;
     private final TenantPlan plan;
     private final ReentrantLock writing = new ReentrantLock();
     private volatile Versioned<TaskRecord> stored;
     private volatile String activity = "";
     private volatile String detail = "";
-    private Map<CheckpointKey, TaskStore.Saved> lastCheckpoint = Map.of();
+    private Map<CheckpointKey, TaskCheckpoints.Saved> lastCheckpoint = Map.of();
 
-    TaskRunner(Term term, PlanRecord plan, Versioned<TaskRecord> stored) {
-        this.term = term;
-        this.ledger = term.tools().ledger();
-        this.store = term.tools().store();
+    TaskRunner(DriverSession session, PlanRecord plan, Versioned<TaskRecord> stored) {
+        this.session = session;
+        this.planStore = session.context().planStore();
+        this.store = session.context().checkpoints();
         this.stored = stored;
         // This driver may lack a step or a permission that the one at submission had.
-        this.plan = new TenantPlan(term.tools().parts(), plan, stored.value().assignment(), problem -> {
+        this.plan = new TenantPlan(session.context().registry(), plan, stored.value().assignment(), problem -> {
             throw new IllegalArgumentException(problem);
         });
     }
@@ -74,9 +73,9 @@ final class TaskRunner {
         MDC.setContextMap(Map.of("plan", task().plan(), "task", task().id(), "tenant", task().tenant()));
         try {
             reload(); // the watch may still be reporting what an earlier runner has done
-            apply(new TaskInput.Adopt(term.tools().node(), term.office().token()));
+            apply(new TaskInput.Adopt(session.context().node(), session.leadership().token()));
             for (Optional<Work> due = TaskMachine.due(task());
-                    due.isPresent() && !term.isEnding();
+                    due.isPresent() && !session.isEnding();
                     due = TaskMachine.due(task())) {
                 apply(attempt(due.get()));
             }
@@ -104,18 +103,19 @@ final class TaskRunner {
                     yield TaskInput.Done.of(work);
                 }
                 case TIDY ->
-                    patiently(() -> {
+                    retryingCheckpointStore(() -> {
                         store.tidy(task());
                         return TaskInput.Done.of(work);
                     });
             };
         } catch (RuntimeException | ExecutionException | LinkageError e) {
-            if (term.isEnding() || Thread.interrupted()) {
+            if (session.isEnding() || Thread.interrupted()) {
                 throw new InterruptedException("the next driver repeats the work");
             }
             Throwable cause = e instanceof ExecutionException ? Objects.requireNonNullElse(e.getCause(), e) : e;
             LOG.warn("{} has failed: {}", activity, Texts.of(cause));
             LOG.debug("its exception", cause);
+            // The task has already ended, and pieces that stay behind are deleted with its plan.
             return work.kind() == Work.Kind.TIDY
                     ? TaskInput.Done.of(work)
                     : new TaskInput.Failed(work, activity + ": " + Texts.of(cause));
@@ -146,7 +146,7 @@ final class TaskRunner {
 
     private void call(Work work, Map<String, String> outputs, RunningStep.Method method)
             throws InterruptedException, ExecutionException {
-        RunningStep running = new RunningStep(this, term, work, outputs);
+        RunningStep running = new RunningStep(this, session, work, outputs);
         TenantPlan.TimedStep step = plan.step(work.stage(), work.step(), running.key(), running.token());
         begin(
                 work.kind() == Work.Kind.VERIFY
@@ -161,10 +161,10 @@ final class TaskRunner {
         String health = poll.isPresent() ? poll.get().await(this::progress) : "not checked";
         begin("the checkpoint");
         CheckpointKey key =
-                TaskStore.checkpoint(task(), work.stage(), term.office().token());
-        TaskStore.Saved checkpoint =
-                new TaskStore.Saved(task().stages().get(work.stage()).name(), outputs());
-        lastCheckpoint = patiently(() -> {
+                TaskCheckpoints.checkpoint(task(), work.stage(), session.leadership().token());
+        TaskCheckpoints.Saved checkpoint =
+                new TaskCheckpoints.Saved(task().stages().get(work.stage()).name(), outputs());
+        lastCheckpoint = retryingCheckpointStore(() -> {
             store.save(key, checkpoint);
             return Map.of(key, checkpoint);
         });
@@ -172,12 +172,12 @@ final class TaskRunner {
     }
 
     private Map<String, String> outputs() throws InterruptedException {
-        @Nullable CheckpointKey key = TaskStore.checkpointOf(task()).orElse(null);
+        @Nullable CheckpointKey key = TaskCheckpoints.checkpointOf(task()).orElse(null);
         if (key == null || task().memory().outputs().isPresent()) {
             return task().memory().outputs().orElse(Map.of());
         } else if (!lastCheckpoint.containsKey(key)) {
-            lastCheckpoint = patiently(() ->
-                    term.restored(key).map(saved -> Map.of(key, saved)).orElseGet(() -> store.loadAll(List.of(key))));
+            lastCheckpoint = retryingCheckpointStore(() ->
+                    session.restored(key).map(saved -> Map.of(key, saved)).orElseGet(() -> store.loadAll(List.of(key))));
         }
         return Optional.ofNullable(lastCheckpoint.get(key))
                 .orElseThrow(() -> new IllegalStateException("HYP-ROLL-007 the store has no checkpoint " + key
@@ -187,7 +187,7 @@ final class TaskRunner {
 
     /// Uses the checkpoint store, and waits while it is down. A cancellation ends the wait, also if the store
     /// hangs.
-    <T> T patiently(Supplier<T> access) throws InterruptedException {
+    <T> T retryingCheckpointStore(Supplier<T> access) throws InterruptedException {
         String before = detail;
         Optional<Work> work = TaskMachine.due(task());
         Future<T> attempt = CompletableFuture.supplyAsync(access, Thread::startVirtualThread);
@@ -236,20 +236,21 @@ final class TaskRunner {
         if (next.equals(before.value())) {
             return true;
         }
-        List<Write> writes = ledger.writes(
+        List<Write> writes = planStore.writes(
                 before.value().tenure(),
                 transition,
-                before.unchanged().and(term.office().condition()));
+                before.unchanged().and(session.leadership().condition()));
         if (before.value().runs()
                 && (next.state() == RolloutState.COMPLETED || next.state() == RolloutState.ROLLED_BACK)
                 && plan.version().isPresent()) {
+            // First, because the revision of the commit is that of its last write, which must be the task's.
             writes.addFirst(
-                    persistently(() -> ledger.goodVersion(next, plan.version().orElseThrow())));
+                    retryingCoordination(() -> planStore.goodVersion(next, plan.version().orElseThrow())));
         }
         try {
-            stored = new Versioned<>(next, persistently(() -> ledger.coordination.commit(writes)));
+            stored = new Versioned<>(next, retryingCoordination(() -> planStore.coordination.commit(writes)));
         } catch (CoordinationException e) {
-            if (Ledger.isConflict(e)) {
+            if (PlanStore.isConflict(e)) {
                 return false;
             }
             throw e;
@@ -257,13 +258,13 @@ final class TaskRunner {
         for (RolloutEvent event : transition.events()) {
             Optional.ofNullable(event.details().get("stage")).ifPresent(stage -> MDC.put("stage", stage));
             LOG.atInfo().log(event::text);
-            term.tools().metrics().count(event);
+            session.context().metrics().count(event);
         }
         return true;
     }
 
     private void reload() throws InterruptedException {
-        stored = persistently(() -> ledger.reload(task()))
+        stored = retryingCoordination(() -> planStore.reload(task()))
                 .orElseThrow(() -> new InterruptedException("the plan was forgotten"));
     }
 
@@ -272,14 +273,14 @@ final class TaskRunner {
         T send() throws InterruptedException;
     }
 
-    /// Repeats a request to coordination for as long as the office is held.
-    <T> T persistently(Request<T> request) throws InterruptedException {
-        while (term.office().valid()) {
+    /// Repeats a request to coordination for as long as this driver is the leader.
+    <T> T retryingCoordination(Request<T> request) throws InterruptedException {
+        while (session.leadership().valid()) {
             try {
                 return request.send();
             } catch (CoordinationException e) {
                 if (e.kind() == CoordinationException.Kind.NOT_HELD) {
-                    term.office().close();
+                    session.leadership().close();
                 } else if (e.kind() != CoordinationException.Kind.UNAVAILABLE) {
                     throw e;
                 }

@@ -1,4 +1,4 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.rollout.spi.Step;
@@ -22,10 +22,10 @@ final class RunningStep implements StepContext {
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final TaskRunner runner;
-    private final Term term;
+    private final DriverSession session;
     private final TaskInput.Work work;
     private final Map<String, String> outputs;
-    private volatile boolean over;
+    private volatile boolean ended;
 
     /// Run, restore or verify.
     @FunctionalInterface
@@ -33,9 +33,9 @@ final class RunningStep implements StepContext {
         void call(Step step, StepContext context) throws Exception;
     }
 
-    RunningStep(TaskRunner runner, Term term, TaskInput.Work work, Map<String, String> outputs) {
+    RunningStep(TaskRunner runner, DriverSession session, TaskInput.Work work, Map<String, String> outputs) {
         this.runner = runner;
-        this.term = term;
+        this.session = session;
         this.work = work;
         this.outputs = outputs;
     }
@@ -55,7 +55,7 @@ final class RunningStep implements StepContext {
         try {
             call.get(step.timeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            over = true;
+            ended = true;
             call.cancel(true);
             throw new IllegalStateException(
                     "it did not end within its timeout of " + step.timeout().toMillis() + " ms"
@@ -63,7 +63,7 @@ final class RunningStep implements StepContext {
                             + runner.progress(),
                     e);
         } finally {
-            over = true;
+            ended = true;
             call.cancel(true);
         }
     }
@@ -80,12 +80,12 @@ final class RunningStep implements StepContext {
         }
     }
 
-    private String place() {
+    private String stepNumber() {
         return (work.stage() + 1) + "." + (work.step() + 1);
     }
 
     private void checkRunning() throws InterruptedException {
-        if (over) {
+        if (ended) {
             throw new InterruptedException("the step has ended");
         }
     }
@@ -97,12 +97,12 @@ final class RunningStep implements StepContext {
 
     @Override
     public String key() {
-        return runner.task().id() + "/" + work.attempt() + "/" + place();
+        return runner.task().id() + "/" + work.attempt() + "/" + stepNumber();
     }
 
     @Override
     public long token() {
-        return term.office().token();
+        return session.leadership().token();
     }
 
     @Override
@@ -113,33 +113,35 @@ final class RunningStep implements StepContext {
     @Override
     public void confirm() throws InterruptedException {
         checkRunning();
-        Ledger ledger = term.tools().ledger();
-        runner.persistently(() -> ledger.coordination.commit(
-                List.of(ledger.beats.deleting("nothing", term.office().condition()))));
+        PlanStore planStore = session.context().planStore();
+        // A write that changes nothing: coordination refuses it if another driver has taken over.
+        runner.retryingCoordination(() -> planStore.coordination.commit(
+                List.of(planStore.beats.deleting("nothing", session.leadership().condition()))));
     }
 
     @Override
     public void saveSnapshot(byte[] before) throws InterruptedException {
         checkRunning();
-        if (note("snapshot " + place()).isEmpty()) {
-            CheckpointKey key = TaskStore.snapshot(runner.task(), place(), token());
-            runner.patiently(() -> {
-                term.tools().store().store().save(key, ByteBuffer.wrap(before));
+        // Only the first snapshot counts: a step that runs again may find its own changes.
+        if (note("snapshot " + stepNumber()).isEmpty()) {
+            CheckpointKey key = TaskCheckpoints.snapshot(runner.task(), stepNumber(), token());
+            runner.retryingCheckpointStore(() -> {
+                session.context().checkpoints().store().save(key, ByteBuffer.wrap(before));
                 return key;
             });
-            note("snapshot " + place(), Long.toString(token()));
+            note("snapshot " + stepNumber(), Long.toString(token()));
         }
     }
 
     @Override
     public Optional<byte[]> snapshot() throws InterruptedException {
-        Optional<CheckpointKey> key = note("snapshot " + place())
-                .map(token -> TaskStore.snapshot(runner.task(), place(), Long.parseLong(token)));
+        Optional<CheckpointKey> key = note("snapshot " + stepNumber())
+                .map(token -> TaskCheckpoints.snapshot(runner.task(), stepNumber(), Long.parseLong(token)));
         if (key.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(runner.patiently(() -> term.tools().store().store().load(key.get()))
-                .map(TaskStore::bytes)
+        return Optional.of(runner.retryingCheckpointStore(() -> session.context().checkpoints().store().load(key.get()))
+                .map(TaskCheckpoints::bytes)
                 .orElseThrow(() -> new IllegalStateException(
                         "HYP-ROLL-007 the store has no snapshot " + key.get() + "; give all drivers the same store")));
     }
@@ -163,7 +165,7 @@ final class RunningStep implements StepContext {
 
     @Override
     public void progress(String text) {
-        if (!over) {
+        if (!ended) {
             runner.progress(text);
         }
     }

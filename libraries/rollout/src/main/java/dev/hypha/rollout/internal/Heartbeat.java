@@ -1,8 +1,8 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
-import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.PlanStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,25 +10,24 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Stores the progress of all running tasks. It has a platform thread, so it continues while steps compute.
 final class Heartbeat implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
+    private static final Logger LOG = DriverContext.LOG;
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final int IDLE_PERIODS = 5;
 
     /// For all tasks together, so that a beat fits into one write.
     private static final int LENGTH_MAX = 40_000;
 
-    private final Term.Tools tools;
-    private final Hold office;
+    private final DriverContext context;
+    private final Hold leadership;
     private final Collection<TaskRunner> runners;
     private volatile long dueAt = System.nanoTime();
 
-    Heartbeat(Term.Tools tools, Hold office, Collection<TaskRunner> runners) {
-        this.tools = tools;
-        this.office = office;
+    Heartbeat(DriverContext context, Hold leadership, Collection<TaskRunner> runners) {
+        this.context = context;
+        this.leadership = leadership;
         this.runners = runners;
     }
 
@@ -44,14 +43,14 @@ final class Heartbeat implements Runnable {
     @Override
     public void run() {
         try {
-            for (long round = 0; office.valid(); round++) {
+            for (long round = 0; leadership.valid(); round++) {
                 if ((runners.isEmpty() && round % IDLE_PERIODS != 0) || beat()) {
                     dueAt = System.nanoTime() + PERIOD.toNanos();
                 }
                 Thread.sleep(PERIOD);
             }
         } catch (InterruptedException e) {
-            // the term has ended
+            // the session has ended
         }
     }
 
@@ -66,15 +65,15 @@ final class Heartbeat implements Runnable {
             }
         }
         try {
-            tools.ledger()
+            context.planStore()
                     .beats
                     .put(
-                            Ledger.HEARTBEAT,
-                            new Ledger.Beat(
+                            PlanStore.HEARTBEAT,
+                            new PlanStore.Beat(
                                     new PlanStatus.DriverBeat(
-                                            tools.node(), Instant.now().truncatedTo(ChronoUnit.MILLIS)),
+                                            context.node(), Instant.now().truncatedTo(ChronoUnit.MILLIS)),
                                     progress),
-                            office.condition());
+                            leadership.condition());
             return true;
         } catch (CoordinationException e) {
             LOG.debug("a heartbeat was not stored", e);

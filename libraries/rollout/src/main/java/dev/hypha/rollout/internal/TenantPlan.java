@@ -1,8 +1,5 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
-import dev.hypha.rollout.internal.HealthPoll;
-import dev.hypha.rollout.internal.Parts;
-import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.rollout.spi.Step;
 import dev.hypha.text.Options;
@@ -27,7 +24,7 @@ final class TenantPlan {
     private static final int LENGTH_MAX = 1_000_000;
     private static final String HEALTH = "health.";
 
-    private final Parts parts;
+    private final ExtensionRegistry registry;
     private final List<Stage> stages;
     private final Consumer<String> problems;
     private final Map<String, Object> settings = new HashMap<>();
@@ -40,8 +37,8 @@ final class TenantPlan {
     record TimedStep(String type, Step step, Duration timeout) {}
 
     /// Combines the settings. Later ones override earlier ones: the application's, the plan's, the tenant's.
-    TenantPlan(Parts parts, PlanRecord plan, TaskRecord.Assignment tenant, Consumer<String> problems) {
-        this.parts = parts;
+    TenantPlan(ExtensionRegistry registry, PlanRecord plan, TaskRecord.Assignment tenant, Consumer<String> problems) {
+        this.registry = registry;
         this.stages = plan.stages();
         this.problems = problems;
         Stream.of(plan.settings(), tenant.settings(), Map.of("tenant", tenant.tenant(), "plan", plan.id()))
@@ -77,16 +74,16 @@ final class TenantPlan {
                 own.put("type", "http");
             }
             return new TimedStep(
-                    type, parts.createStep(type, healthOptions(path, own)), Duration.ofDays(30)); // its tries limit it
+                    type, registry.createStep(type, healthOptions(path, own)), Duration.ofDays(30)); // its tries limit it
         }
         Duration usual = options("settings", Map.of("step.timeout", settings.getOrDefault("step.timeout", "10m")))
                 .duration("step.timeout", Duration.ofMinutes(10));
         Duration timeout = options.duration("timeout", usual);
-        return new TimedStep(type, parts.createStep(type, options), timeout);
+        return new TimedStep(type, registry.createStep(type, options), timeout);
     }
 
     Optional<HealthPoll> health(int stage) {
-        return parts.createPoll(
+        return registry.createPoll(
                 healthOptions(path(stage) + ".health", stages.get(stage).health()));
     }
 

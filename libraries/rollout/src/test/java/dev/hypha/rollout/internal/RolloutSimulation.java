@@ -1,4 +1,4 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.coordination.Versioned;
-import dev.hypha.rollout.TaskInput.Verb;
-import dev.hypha.rollout.TaskInput.Work;
+import dev.hypha.rollout.RolloutEvent;
+import dev.hypha.rollout.RolloutException;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.internal.TaskInput.Verb;
+import dev.hypha.rollout.internal.TaskInput.Work;
 import dev.hypha.rollout.spi.Stage;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
-import dev.hypha.rollout.internal.Texts;
+import dev.hypha.rollout.RolloutState;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// The number of each piece is its driver's token, so a paused driver cannot overwrite what its successor has stored.
 /// The task's record names the valid piece. Snapshots have their own scope, because they outlive the checkpoints.
-record TaskStore(CheckpointStore store) {
+public record TaskCheckpoints(CheckpointStore store) {
     private static final String ROOT = "rollout/";
 
     /// The content of a checkpoint.

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The parts of one driver by name, beginning with the built-in ones. Not changed after the driver has started.
-public final class Parts implements RolloutExtension.Registry, AutoCloseable {
+public final class ExtensionRegistry implements RolloutExtension.Registry, AutoCloseable {
     private final Map<String, Function<Options, Step>> steps = new TreeMap<>();
     private final Map<String, Function<Options, HealthCheck>> checks = new TreeMap<>();
     private final Map<String, Function<Options, List<Stage>>> factories = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class Parts implements RolloutExtension.Registry, AutoCloseable {
     /// Registers the built-in parts.
     ///
     /// @param token a file with the bearer token for configuration over HTTP
-    public Parts(DistributedRuntime runtime, AllowList allowed, Optional<Path> token) {
+    public ExtensionRegistry(DistributedRuntime runtime, AllowList allowed, Optional<Path> token) {
         Collection<FunctionDescriptor<?, ?>> functions = runtime instanceof ClusterRuntime cluster
                 ? cluster.functions()
                 : Catalogues.found().functions();
@@ -45,25 +45,25 @@ public final class Parts implements RolloutExtension.Registry, AutoCloseable {
     }
 
     @Override
-    public Parts step(String type, Function<Options, Step> factory) {
+    public ExtensionRegistry step(String type, Function<Options, Step> factory) {
         steps.put(type, factory);
         return this;
     }
 
     @Override
-    public Parts health(String type, Function<Options, HealthCheck> factory) {
+    public ExtensionRegistry health(String type, Function<Options, HealthCheck> factory) {
         checks.put(type, factory);
         return this;
     }
 
     @Override
-    public Parts configuration(String scheme, ConfigurationStore store) {
+    public ExtensionRegistry configuration(String scheme, ConfigurationStore store) {
         stores.put(scheme, store);
         return this;
     }
 
     @Override
-    public Parts stages(String type, Function<Options, List<Stage>> factory) {
+    public ExtensionRegistry stages(String type, Function<Options, List<Stage>> factory) {
         factories.put(type, factory);
         return this;
     }

@@ -1,11 +1,15 @@
-package dev.hypha.rollout;
+package dev.hypha.rollout.internal;
 
+import dev.hypha.rollout.PlanStatus;
+import dev.hypha.rollout.RolloutEvent;
 import dev.hypha.rollout.RolloutEvent.Kind;
-import dev.hypha.rollout.TaskInput.Verb;
-import dev.hypha.rollout.TaskInput.Work;
-import dev.hypha.rollout.TaskRecord.Position;
-import dev.hypha.rollout.TaskRecord.StageRecord;
-import dev.hypha.rollout.TaskRecord.Tenure;
+import dev.hypha.rollout.RolloutException;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.internal.TaskInput.Verb;
+import dev.hypha.rollout.internal.TaskInput.Work;
+import dev.hypha.rollout.internal.TaskRecord.Position;
+import dev.hypha.rollout.internal.TaskRecord.StageRecord;
+import dev.hypha.rollout.internal.TaskRecord.Tenure;
 import dev.hypha.rollout.spi.Stage;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,12 +70,11 @@ final class TaskMachine {
                         RolloutState.QUEUED,
                         Optional.empty(),
                         Optional.empty(),
-                        new Position(1, 0, 0, true, false),
+                        Position.START,
                         stages.stream()
-                                .map(stage -> new StageRecord(
-                                        stage.name(), stage.steps().size(), 0, RolloutState.QUEUED, ""))
+                                .map(stage -> StageRecord.queued(stage.name(), stage.steps().size()))
                                 .toList(),
-                        new TaskRecord.Memory(Optional.empty(), Optional.empty(), Map.of(), false),
+                        TaskRecord.Memory.EMPTY,
                         new PlanStatus.TaskTimes(Optional.empty(), Optional.empty(), Optional.empty()),
                         "",
                         0),
@@ -85,10 +88,10 @@ final class TaskMachine {
     static Transition on(TaskRecord task, TaskInput input, Instant now) {
         TaskMachine machine = new TaskMachine(task, now);
         switch (input) {
-            case TaskInput.Order order -> machine.obey(order);
+            case TaskInput.Order order -> machine.applyOrder(order);
             case TaskInput.Admit admit when task.waits() -> machine.start(admit.tenure());
             case TaskInput.Adopt adopt when task.runs() -> machine.adopt(adopt);
-            case TaskInput.Stalled _ when task.wish().equals(Optional.of(Verb.CANCEL)) -> machine.cut();
+            case TaskInput.Stalled _ when task.wish().equals(Optional.of(Verb.CANCEL)) -> machine.abortStage();
             case TaskInput.Note note when task.runs() -> machine.notes.put(note.name(), note.text());
             case TaskInput.Done done when due(task).equals(Optional.of(done.work())) -> machine.advance(done);
             case TaskInput.Failed failed
@@ -135,14 +138,13 @@ final class TaskMachine {
 
     // ---- orders
 
-    private void obey(TaskInput.Order order) {
+    private void applyOrder(TaskInput.Order order) {
         TaskGuards.refusal(before, order.verb()).ifPresent(why -> {
             throw RolloutException.Kind.REFUSED.because(
                     before.tenant() + " refuses the " + order.verb().text() + ": " + why);
         });
         if (order.verb() == Verb.ROLLBACK) {
-            position = new Position(
-                    position.attempt(), position.stage(), position.step(), position.verified(), order.overwrite());
+            position = position.overwriting(order.overwrite());
         }
         if (order.verb() == Verb.RETRY) {
             retry(order);
@@ -157,18 +159,10 @@ final class TaskMachine {
     }
 
     private void retry(TaskInput.Order order) {
-        position = new Position(
-                position.attempt() + 1, order.afresh() ? 0 : position.stage(), 0, order.overwrite(), order.overwrite());
+        position = position.retry(order.afresh() ? 0 : position.stage(), order.overwrite());
         checkpoint = checkpoint.filter(_ -> !order.afresh());
         for (int i = position.stage(); i < stages.size(); i++) {
-            stages.set(
-                    i,
-                    new StageRecord(
-                            stages.get(i).name(),
-                            stages.get(i).steps(),
-                            stages.get(i).begun(),
-                            RolloutState.QUEUED,
-                            ""));
+            stages.set(i, stages.get(i).queuedAgain());
         }
         enqueue(RolloutState.QUEUED);
         emit(
@@ -200,7 +194,7 @@ final class TaskMachine {
         } else if (state == RolloutState.ROLLBACK_QUEUED || state == RolloutState.ROLLING_BACK) {
             failRollback("the rollback was cancelled");
         } else if (verb == Verb.ROLLBACK && TaskGuards.hasChanges(stages)) {
-            position = new Position(position.attempt() + 1, 0, 0, true, position.overwrites());
+            position = position.rollback();
             checkpoint = Optional.empty();
             enqueue(RolloutState.ROLLBACK_QUEUED);
             emit(Kind.ROLLBACK_QUEUED, "overwrite", position.overwrites());
@@ -240,28 +234,29 @@ final class TaskMachine {
         tenure = Optional.of(new Tenure(tenure.orElseThrow().slot(), driver.node(), driver.token()));
         emit(Kind.TASK_TAKEN_OVER, "node", driver.node());
         if (wish.equals(Optional.of(Verb.CANCEL))) {
-            cut();
+            abortStage();
         }
     }
 
-    private void cut() {
+    private void abortStage() {
         fail("it was cancelled while its driver or its checkpoint store was away");
     }
 
     private void beginStage() {
         state = RolloutState.RUNNING;
-        mark(RolloutState.RUNNING, Math.max(1, stage().begun()));
+        // A step counts as begun before it runs, because its driver may die between its change and the next write.
+        setStageState(RolloutState.RUNNING, Math.max(1, stage().begun()));
         emit(Kind.STAGE_STARTED, "stage", stage().name());
     }
 
     private void advance(TaskInput.Done done) {
         switch (done.work().kind()) {
             case VERIFY ->
-                position = new Position(position.attempt(), position.stage(), 0, true, position.overwrites());
+                position = position.afterVerification();
             case RUN_STEP -> {
                 outputs = done.outputs().or(() -> outputs);
                 position = position.at(position.stage(), position.step() + 1);
-                mark(RolloutState.RUNNING, Math.clamp(position.step() + 1L, stage().begun(), stage().steps()));
+                setStageState(RolloutState.RUNNING, Math.clamp(position.step() + 1L, stage().begun(), stage().steps()));
             }
             case FINISH_STAGE -> finishStage(done.health());
             case RESTORE_STEP -> restored();
@@ -290,12 +285,12 @@ final class TaskMachine {
     private void fail(String why) {
         outputs = Optional.empty();
         if (state == RolloutState.ROLLING_BACK) {
-            mark(RolloutState.ROLLBACK_FAILED, stage().begun());
+            setStageState(RolloutState.ROLLBACK_FAILED, stage().begun());
             emit(Kind.STAGE_ROLLBACK_FAILED, "stage", stage().name(), "reason", why);
             failRollback(why);
             return;
         }
-        mark(RolloutState.FAILED, stage().begun());
+        setStageState(RolloutState.FAILED, stage().begun());
         emit(Kind.STAGE_FAILED, "stage", stage().name(), "reason", why);
         reason = "stage " + stage().name() + ": " + why;
         wish.filter(verb -> verb != Verb.PAUSE).ifPresentOrElse(this::stop, () -> {
@@ -319,17 +314,17 @@ final class TaskMachine {
         } else {
             position =
                     position.at(latest.getAsInt(), stages.get(latest.getAsInt()).begun() - 1);
-            mark(RolloutState.ROLLING_BACK, stage().begun());
+            setStageState(RolloutState.ROLLING_BACK, stage().begun());
             emit(Kind.STAGE_ROLLING_BACK, "stage", stage().name());
         }
     }
 
     private void restored() {
         if (position.step() > 0) {
-            mark(RolloutState.ROLLING_BACK, position.step());
+            setStageState(RolloutState.ROLLING_BACK, position.step());
             position = position.at(position.stage(), position.step() - 1);
         } else {
-            mark(RolloutState.ROLLED_BACK, 0);
+            setStageState(RolloutState.ROLLED_BACK, 0);
             emit(Kind.STAGE_ROLLED_BACK, "stage", stage().name());
             restoreNextStage();
         }
@@ -360,7 +355,7 @@ final class TaskMachine {
         return stages.get(position.stage());
     }
 
-    private void mark(RolloutState next, int begun) {
+    private void setStageState(RolloutState next, int begun) {
         stages.set(position.stage(), new StageRecord(stage().name(), stage().steps(), begun, next, ""));
     }
 
