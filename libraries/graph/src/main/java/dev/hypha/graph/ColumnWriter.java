@@ -1,7 +1,6 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.internal.Batches;
-import dev.hypha.graph.internal.EngineAccess;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -13,10 +12,6 @@ public final class ColumnWriter {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle DOUBLES =
             MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
-
-    static {
-        EngineAccess.grant(new GrantedAccess());
-    }
 
     private final Batches.Taker taker;
     private ByteBuffer batch = Batches.create();

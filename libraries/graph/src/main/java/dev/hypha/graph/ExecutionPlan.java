@@ -1,9 +1,8 @@
 package dev.hypha.graph;
 
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.Needs;
-import dev.hypha.graph.internal.shards.Shard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,8 +45,8 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
                 Optional.of(spec),
                 new Parts(
                         spec.openProgram(),
-                        execution.partitioner() + " partitions of " + Words.of(spec.openSource()),
-                        Words.ofSink(spec.sink())),
+                        execution.partitioner() + " partitions of " + Descriptions.of(spec.openSource()),
+                        SpecText.ofSink(spec.sink())),
                 new Numbers(
                         execution.partitions(),
                         execution.workers(),
@@ -78,12 +77,12 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
                         "load",
                         1,
                         numbers.partitions + " " + parts.graph + ", of which workers keep "
-                                + kept(Shard.needs(parts.program))),
+                                + kept(Needs.of(parts.program))),
                 new Stage("begin", 1, "initial values" + (checkpoints ? ", or those of the last checkpoint" : "")),
                 new Stage(
                         SUPERSTEP,
                         Math.min(numbers.supersteps, parts.program.superstepsMax()),
-                        Words.of(parts.program) + stores),
+                        Descriptions.of(parts.program) + stores),
                 new Stage("finish", 1, "results to " + parts.sink));
         return new ExecutionPlan(
                 spec, stages, Assignment.even(numbers.partitions, numbers.workers), numbers.checkpointEvery);
@@ -163,15 +162,15 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
 
     private static void describe(JobSpec spec, StringBuilder text) {
         text.append("job ").append(spec.name()).append('\n');
-        text.append("  source     ").append(Words.typed("type", spec.source())).append('\n');
-        text.append("  graph      ").append(Words.of(spec.schema())).append('\n');
+        text.append("  source     ").append(SpecText.typed("type", spec.source())).append('\n');
+        text.append("  graph      ").append(SpecText.of(spec.schema())).append('\n');
         text.append("  algorithm  ")
-                .append(Words.with(spec.algorithm(), spec.parameters()))
+                .append(SpecText.with(spec.algorithm(), spec.parameters()))
                 .append('\n');
-        text.append("  sink       ").append(Words.ofSink(spec.sink())).append('\n');
-        text.append("  execution  ").append(Words.of(spec.execution())).append('\n');
-        text.append("  checkpoint ").append(Words.of(spec.checkpoint())).append('\n');
-        text.append("  state      ").append(Words.of(spec.state())).append('\n');
+        text.append("  sink       ").append(SpecText.ofSink(spec.sink())).append('\n');
+        text.append("  execution  ").append(SpecText.of(spec.execution())).append('\n');
+        text.append("  checkpoint ").append(SpecText.of(spec.checkpoint())).append('\n');
+        text.append("  state      ").append(SpecText.of(spec.state())).append('\n');
     }
 
     /// The plan as JSON for programs.

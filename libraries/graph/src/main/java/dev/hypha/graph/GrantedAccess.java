@@ -4,7 +4,8 @@ import dev.hypha.graph.internal.Batches;
 import dev.hypha.graph.internal.EngineAccess;
 import java.io.IOException;
 
-/// Gives the engine access to the non-public parts of this package, and nobody else.
+/// Gives the engine access to the non-public parts of this package, and nobody else. [EngineAccess] loads it by its
+/// name.
 final class GrantedAccess extends EngineAccess {
     @Override
     public GraphSource source(JobSpec spec) {

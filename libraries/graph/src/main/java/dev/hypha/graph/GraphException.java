@@ -1,6 +1,6 @@
 package dev.hypha.graph;
 
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.FileErrors;
 import java.io.IOException;
 
 /// Thrown when a graph job cannot be described, loaded or finished.
@@ -75,7 +75,7 @@ public final class GraphException extends RuntimeException {
 
     private static String why(Throwable cause) {
         if (cause instanceof IOException file) {
-            return Words.of(file);
+            return FileErrors.reason(file);
         }
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }

@@ -3,7 +3,7 @@ package dev.hypha.graph;
 import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.SharedPartitioner;
 import dev.hypha.graph.internal.edges.SourceWarnings;
@@ -172,7 +172,7 @@ public final class GraphJob {
         }
         return ExecutionPlan.of(
                 Optional.empty(),
-                new ExecutionPlan.Parts(program, "partitions of " + Words.of(source), "a sink of this process"),
+                new ExecutionPlan.Parts(program, "partitions of " + Descriptions.of(source), "a sink of this process"),
                 new ExecutionPlan.Numbers(divided, workers, superstepsMax, checkpointEvery));
     }
 

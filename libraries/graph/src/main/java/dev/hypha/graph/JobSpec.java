@@ -2,7 +2,7 @@ package dev.hypha.graph;
 
 import dev.hypha.Placement;
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.shards.Shard;
+import dev.hypha.graph.internal.edges.Needs;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -150,7 +150,7 @@ public record JobSpec(
         problems.of("source", () -> sourceOf(from, graph));
         problems.of("algorithm", () -> Algorithms.create(which, with))
                 .ifPresent(program -> problems.check(
-                        graph.weighted() || !Shard.needs(program).weights(),
+                        graph.weighted() || !Needs.of(program).weights(),
                         "graph.weighted is false, and " + which + " needs weights"));
         problems.of("sink", () -> sinkOf(to));
         problems.refuse();

@@ -8,46 +8,40 @@ import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.JobSpec;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Constructor;
 
 /// The access that the engine has to public types, and programs do not have.
 ///
-/// In Java a package cannot give another one access to its non-public members. So `dev.hypha.graph` grants this
-/// access when [ColumnWriter] is loaded, and keeps the methods behind it non-public; the just-in-time compiler calls
-/// them as directly as if they were public.
+/// In Java a package cannot give another one access to its non-public members. So `dev.hypha.graph` implements this
+/// class, and keeps the methods behind it non-public; the just-in-time compiler calls them as directly as if they were
+/// public.
 public abstract class EngineAccess {
-    private static volatile @Nullable EngineAccess granted;
+    /// Loaded by name, so that no public type has to refer to the engine in order to hand it over.
+    private static final String IMPLEMENTATION = "dev.hypha.graph.GrantedAccess";
 
     /// For the one implementation.
     protected EngineAccess() {}
 
-    /// Separate from the enclosing class, which must be initialized before access is granted.
+    /// Separate from the enclosing class, which must be initialized before its subclass.
     private static final class Holder {
-        private static final EngineAccess ACCESS = awaited();
+        private static final EngineAccess ACCESS = load();
 
-        private static EngineAccess awaited() {
+        private static EngineAccess load() {
             try {
-                MethodHandles.lookup().ensureInitialized(ColumnWriter.class);
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException(e);
+                Constructor<? extends EngineAccess> constructor = Class.forName(IMPLEMENTATION)
+                        .asSubclass(EngineAccess.class)
+                        .getDeclaredConstructor();
+                constructor.setAccessible(true);
+                return constructor.newInstance();
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("the jar of graph jobs lacks " + IMPLEMENTATION, e);
             }
-            EngineAccess access = granted;
-            if (access == null) {
-                throw new IllegalStateException(ColumnWriter.class + " has granted nothing");
-            }
-            return access;
         }
     }
 
-    /// The access that was granted.
+    /// The one implementation.
     public static EngineAccess access() {
         return Holder.ACCESS;
-    }
-
-    /// Called once, by the package `dev.hypha.graph`.
-    public static void grant(EngineAccess access) {
-        granted = access;
     }
 
     /// Reads a job that was accepted before, perhaps by an earlier release.

@@ -10,7 +10,7 @@ public final class Failures {
 
     /// The exception for a file that cannot be read. Its message explains the reason in words.
     public static GraphException unreadable(Kind kind, String message, IOException cause) {
-        GraphException made = new GraphException(kind, message + ": " + Words.of(cause));
+        GraphException made = new GraphException(kind, message + ": " + FileErrors.reason(cause));
         made.initCause(cause);
         return made;
     }

@@ -1,6 +1,6 @@
 package dev.hypha.graph.internal.edges;
 
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -58,7 +58,7 @@ public final class Disk {
                 channel.force(true);
             } catch (IOException e) {
                 if (!CANNOT_FLUSH_FOLDERS.equals(e.getMessage())) {
-                    LOG.warn("names of files in {} may be lost if the power fails now: {}", folder, Words.of(e));
+                    LOG.warn("names of files in {} may be lost if the power fails now: {}", folder, FileErrors.reason(e));
                 }
             }
         }

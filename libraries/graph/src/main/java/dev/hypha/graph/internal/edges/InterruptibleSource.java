@@ -1,7 +1,7 @@
 package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.GraphSource;
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.Descriptions;
 import java.io.IOException;
 
 /// Wraps a source, so that its scans end when their thread is interrupted, whatever the source itself does.
@@ -60,6 +60,6 @@ record InterruptibleSource(GraphSource source) implements GraphSource {
 
     @Override
     public String toString() {
-        return Words.of(source);
+        return Descriptions.of(source);
     }
 }

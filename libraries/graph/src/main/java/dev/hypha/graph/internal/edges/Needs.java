@@ -1,6 +1,12 @@
 package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.Direction;
+import dev.hypha.graph.DoubleRelaxation;
+import dev.hypha.graph.DoubleVertexProgram;
+import dev.hypha.graph.GraphProgram;
+import dev.hypha.graph.LongRelaxation;
+import dev.hypha.graph.LongVertexProgram;
+import dev.hypha.graph.VertexProgram;
 
 /// The parts of the topology that a program reads; no other parts are kept in memory.
 ///
@@ -10,6 +16,33 @@ import dev.hypha.graph.Direction;
 /// @param weights whether pushed values depend on weights
 /// @param neighbours whether the program accesses the vertices that edges lead to
 public record Needs(Direction direction, boolean collects, boolean pushes, boolean weights, boolean neighbours) {
+    /// What a program of this kind reads.
+    public static Needs of(GraphProgram program) {
+        return switch (program) {
+            case DoubleVertexProgram it -> collecting(it.direction());
+            case LongVertexProgram it -> collecting(it.direction());
+            case LongRelaxation it -> collectingAndPushing(it.direction());
+            case DoubleRelaxation it -> pushingWithWeights(it.direction());
+            case VertexProgram<?, ?> it -> collectingWithNeighbours(it.direction());
+        };
+    }
+
+    private static Needs collecting(Direction direction) {
+        return new Needs(direction, true, false, false, false);
+    }
+
+    private static Needs collectingAndPushing(Direction direction) {
+        return new Needs(direction, true, true, false, false);
+    }
+
+    private static Needs pushingWithWeights(Direction direction) {
+        return new Needs(direction, false, true, true, false);
+    }
+
+    private static Needs collectingWithNeighbours(Direction direction) {
+        return new Needs(direction, true, false, false, true);
+    }
+
     /// Whether all vertices read the received values in every superstep, and no other part of the topology is
     /// read.
     boolean pulls() {

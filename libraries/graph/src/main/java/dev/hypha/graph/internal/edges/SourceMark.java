@@ -3,7 +3,7 @@ package dev.hypha.graph.internal.edges;
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.GraphSource;
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.Descriptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.Optional;
@@ -141,7 +141,7 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
 
         @Override
         public String toString() {
-            return Words.of(source);
+            return Descriptions.of(source);
         }
     }
 }

@@ -5,8 +5,8 @@ import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Partitioner;
+import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.Failures;
-import dev.hypha.graph.internal.Words;
 import dev.hypha.graph.spi.RowBlock;
 import java.io.IOException;
 import java.util.Arrays;
@@ -60,7 +60,7 @@ public final class TopologyLoader {
             Partitioner.Division division = partitioner.prepare(scanned, assignment.partitions());
             return new TopologyLoader(scanned, assignment, needs, division, space).load();
         } catch (IOException e) {
-            throw Failures.unreadable(Kind.SOURCE, "the graph cannot be read from " + Words.of(source), e);
+            throw Failures.unreadable(Kind.SOURCE, "the graph cannot be read from " + Descriptions.of(source), e);
         }
     }
 
@@ -149,7 +149,7 @@ public final class TopologyLoader {
             if (number < 0) {
                 throw new GraphException(
                         Kind.SOURCE,
-                        "an edge of " + Words.of(source) + " has the end " + id
+                        "an edge of " + Descriptions.of(source) + " has the end " + id
                                 + ", which is no vertex; add it to the vertices, or leave their file away");
             }
             return number;

@@ -8,7 +8,6 @@ import dev.hypha.checkpoint.Piece;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.StoredPiece;
-import dev.hypha.graph.internal.Words;
 import dev.hypha.jobs.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,7 +226,7 @@ public final class Checkpoints implements AutoCloseable {
             throw new GraphException(
                     Kind.CHECKPOINT,
                     "the checkpoint " + catalog.scope() + "#" + manifest.number() + " has " + property + " "
-                            + Words.ofStored(found) + ", and the job " + Words.ofStored(expected)
+                            + ProgramIdentity.describeStored(found) + ", and the job " + ProgramIdentity.describeStored(expected)
                             + "; give the job another name, " + remedy);
         }
     }

@@ -10,7 +10,6 @@ import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.StoredPiece;
 import dev.hypha.graph.internal.Failures;
-import dev.hypha.graph.internal.Words;
 import dev.hypha.jobs.internal.StorePatience;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -66,7 +65,7 @@ public final class DriverLoop {
     /// Continues only from checkpoints of this program, if the program has a permanent name.
     public DriverLoop keepingTo(GraphProgram program) {
         if (checkpoints != null) {
-            checkpoints.keepTo(Words.lasting(program));
+            checkpoints.keepTo(ProgramIdentity.of(program));
         }
         return this;
     }

@@ -13,7 +13,7 @@ import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Report;
 import dev.hypha.graph.StoredPiece;
-import dev.hypha.graph.internal.Words;
+import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.Interruption;
@@ -114,12 +114,12 @@ public final class Worker implements AutoCloseable {
             return performNow(command);
         } catch (IOException | RuntimeException e) {
             if (Thread.interrupted()) {
-                throw interrupted("worker " + assignment.worker() + " was to " + Words.of(command), e);
+                throw interrupted("worker " + assignment.worker() + " was to " + Descriptions.of(command), e);
             }
             if (e instanceof RuntimeException known) {
                 throw known;
             }
-            throw new GraphException(Kind.FAILED, "worker " + assignment.worker() + " cannot " + Words.of(command), e);
+            throw new GraphException(Kind.FAILED, "worker " + assignment.worker() + " cannot " + Descriptions.of(command), e);
         }
     }
 
@@ -148,11 +148,11 @@ public final class Worker implements AutoCloseable {
     }
 
     private Report load() throws IOException {
-        Needs needs = Shard.needs(job.program());
+        Needs needs = Needs.of(job.program());
         if (needs.weights() && !job.source().weighted()) {
             throw new GraphException(
                     Kind.SPECIFICATION,
-                    Words.of(job.program()) + " needs the weights of edges, and " + Words.of(job.source())
+                    Descriptions.of(job.program()) + " needs the weights of edges, and " + Descriptions.of(job.source())
                             + " has none; say that it has (graph.weighted), if its edges do");
         }
         space = job.spaces().open(assignment.worker());
@@ -275,7 +275,7 @@ public final class Worker implements AutoCloseable {
                     "{} cannot be checked for changes, because an older release made the checkpoint from which the job"
                             + " {} continues; if it has changed since, submit the job again, which begins without the"
                             + " checkpoint",
-                    Words.of(job.source()),
+                    Descriptions.of(job.source()),
                     run.job());
         }
     }
@@ -283,7 +283,7 @@ public final class Worker implements AutoCloseable {
     private GraphException changed(String how) {
         return new GraphException(
                 Kind.CHECKPOINT,
-                "the source has changed since the job's checkpoint was made: " + how + ", in " + Words.of(job.source())
+                "the source has changed since the job's checkpoint was made: " + how + ", in " + Descriptions.of(job.source())
                         + "; put it back as it was, or submit the job again, which begins without the checkpoint");
     }
 

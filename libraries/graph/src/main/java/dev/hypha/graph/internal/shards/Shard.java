@@ -14,7 +14,6 @@ import dev.hypha.graph.LongRelaxation;
 import dev.hypha.graph.LongVertexProgram;
 import dev.hypha.graph.VertexProgram;
 import dev.hypha.graph.internal.edges.Interruption;
-import dev.hypha.graph.internal.edges.Needs;
 import dev.hypha.graph.internal.edges.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -47,16 +46,6 @@ public abstract class Shard {
             case LongRelaxation it -> new LongRelaxationShard(topology, it);
             case DoubleRelaxation it -> new DoubleRelaxationShard(topology, it);
             case VertexProgram<?, ?> it -> new ObjectShard<>(topology, it);
-        };
-    }
-
-    public static Needs needs(GraphProgram program) {
-        return switch (program) {
-            case DoubleVertexProgram it -> new Needs(it.direction(), true, false, false, false);
-            case LongVertexProgram it -> new Needs(it.direction(), true, false, false, false);
-            case LongRelaxation it -> new Needs(it.direction(), true, true, false, false);
-            case DoubleRelaxation it -> new Needs(it.direction(), false, true, true, false);
-            case VertexProgram<?, ?> it -> new Needs(it.direction(), true, false, false, true);
         };
     }
 
