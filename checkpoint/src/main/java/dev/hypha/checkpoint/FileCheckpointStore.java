@@ -68,7 +68,7 @@ public final class FileCheckpointStore extends SealedStore {
         Path absolute = directory.toAbsolutePath().normalize();
         try {
             Files.createDirectories(absolute);
-            Leftovers.delete(absolute, files);
+            StaleTemporaryFiles.delete(absolute, files);
             return new FileCheckpointStore(absolute, files);
         } catch (IOException e) {
             throw failed(absolute, "cannot be opened", e);

@@ -199,7 +199,7 @@ public final class GraphJob {
         LocalPool pool = new LocalPool(job, plan, catalog, faults);
         Driver driver = new Driver(program, plan.supersteps(), plan.checkpointEvery(), RECOVERIES_MAX);
         return new DriverLoop(driver, pool, plan.owners().size(), catalog, jobListener)
-                .keepingTo(program)
-                .dying(faults::driverDies);
+                .requiringProgram(program)
+                .failingBefore(faults::driverDies);
     }
 }

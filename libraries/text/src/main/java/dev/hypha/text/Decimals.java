@@ -58,7 +58,7 @@ final class Decimals {
     }
 
     /// Returns the number in a text without regard to other rows, which therefore cannot settle what a point means.
-    static double alone(String text, Optional<Character> chosen, Separator separator) {
+    static double parseAlone(String text, Optional<Character> chosen, Separator separator) {
         Decimals decimals = new Decimals(chosen, separator);
         if (chosen.isEmpty() && decimals.isCommaLikely && text.contains(".") && Numbers.isGrouped(text)) {
             throw ambiguous(text, "");

@@ -58,7 +58,7 @@ record Layout(int titles, List<String> header) {
     /// @param chosen whether there is a header, if the user has set it
     static Layout of(RowBuffer rows, Optional<Boolean> chosen) throws IOException {
         List<Row> top = new ArrayList<>();
-        rows.look(ROWS_MAX, () -> top.add(Row.of(rows)));
+        rows.lookAhead(ROWS_MAX, () -> top.add(Row.of(rows)));
         int width = top.stream().mapToInt(Row::filled).max().orElse(0);
         int titles = 0;
         while (titles < top.size()
@@ -80,7 +80,7 @@ record Layout(int titles, List<String> header) {
             List<String> names = new ArrayList<>();
             for (int field = 0; field < row.size(); field++) {
                 filled += row.begin(field) < row.end(field) ? 1 : 0;
-                hasNumbers |= Numbers.isBegun(row, field);
+                hasNumbers |= Numbers.beginsLikeNumber(row, field);
                 names.add(Texts.lenient(row, field));
             }
             return new Row(filled, hasNumbers, names);

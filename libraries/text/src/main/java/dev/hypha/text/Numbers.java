@@ -24,7 +24,7 @@ final class Numbers {
     private Numbers() {}
 
     /// Whether a field begins like a number, which names do not.
-    static boolean isBegun(RowBuffer row, int field) {
+    static boolean beginsLikeNumber(RowBuffer row, int field) {
         int at = row.begin(field);
         int end = row.end(field);
         byte[] bytes = row.bytes();
@@ -35,7 +35,7 @@ final class Numbers {
     }
 
     /// Whether a field has only characters that occur in numbers.
-    static boolean isLike(RowBuffer row, int field) {
+    static boolean hasOnlyNumberCharacters(RowBuffer row, int field) {
         for (int at = row.begin(field); at < row.end(field); at++) {
             byte each = row.bytes()[at];
             boolean isSign = each == '-' || each == '+';
@@ -44,7 +44,7 @@ final class Numbers {
                 return false;
             }
         }
-        return isBegun(row, field);
+        return beginsLikeNumber(row, field);
     }
 
     /// Returns a whole number of 64 bits.

@@ -23,22 +23,22 @@ final class Packing {
     private static final Pattern ZSTD = Pattern.compile("28b52ffd|5.2a4d18");
 
     /// The first bytes of formats that are not text, with the remedy.
-    private record Foreign(String begin, String what) {}
+    private record BinaryFormat(String begin, String what) {}
 
     private static final String UNPACK = "; unpack it, and give the text file in it";
     private static final String EXPORT = "; export it as CSV";
-    private static final List<Foreign> FOREIGN = List.of(
-            new Foreign("504b0304", "a ZIP archive or an Excel workbook; unpack it, or save the sheet as CSV"),
-            new Foreign("d0cf11e0a1b11ae1", "an old Excel workbook; save the sheet as CSV"),
-            new Foreign("377abcaf271c", "a 7z archive" + UNPACK),
-            new Foreign("526172211a07", "a RAR archive" + UNPACK),
-            new Foreign("04224d18", "packed with lz4; unpack it by 'lz4 -d'"),
-            new Foreign("1f9d", "packed with compress; unpack it by 'gzip -d'"),
-            new Foreign("50415231", "a Parquet file" + EXPORT),
-            new Foreign("4f524300", "an ORC file" + EXPORT),
-            new Foreign("4f626a01", "an Avro file" + EXPORT),
-            new Foreign("53514c69746520666f726d6174", "an SQLite database; export the table as CSV"),
-            new Foreign("25504446", "a PDF; copy the table to a text file"));
+    private static final List<BinaryFormat> BINARY_FORMATS = List.of(
+            new BinaryFormat("504b0304", "a ZIP archive or an Excel workbook; unpack it, or save the sheet as CSV"),
+            new BinaryFormat("d0cf11e0a1b11ae1", "an old Excel workbook; save the sheet as CSV"),
+            new BinaryFormat("377abcaf271c", "a 7z archive" + UNPACK),
+            new BinaryFormat("526172211a07", "a RAR archive" + UNPACK),
+            new BinaryFormat("04224d18", "packed with lz4; unpack it by 'lz4 -d'"),
+            new BinaryFormat("1f9d", "packed with compress; unpack it by 'gzip -d'"),
+            new BinaryFormat("50415231", "a Parquet file" + EXPORT),
+            new BinaryFormat("4f524300", "an ORC file" + EXPORT),
+            new BinaryFormat("4f626a01", "an Avro file" + EXPORT),
+            new BinaryFormat("53514c69746520666f726d6174", "an SQLite database; export the table as CSV"),
+            new BinaryFormat("25504446", "a PDF; copy the table to a text file"));
 
     private Packing() {}
 
@@ -59,7 +59,7 @@ final class Packing {
         } else if (ZSTD.matcher(begin).lookingAt()) {
             return optional(file, "zstd", "com.github.luben:zstd-jni", () -> Zstd.open(all));
         }
-        refuseForeign(file, begin);
+        refuseBinary(file, begin);
         return all;
     }
 
@@ -69,11 +69,11 @@ final class Packing {
         if (Stream.of(GZIP, BZIP2, XZ, ZSTD).anyMatch(way -> way.matcher(begin).lookingAt())) {
             throw new TextException(file + " is compressed; unpack it");
         }
-        refuseForeign(file, begin);
+        refuseBinary(file, begin);
     }
 
-    private static void refuseForeign(Path file, String begin) {
-        for (Foreign each : FOREIGN) {
+    private static void refuseBinary(Path file, String begin) {
+        for (BinaryFormat each : BINARY_FORMATS) {
             if (begin.startsWith(each.begin())) {
                 throw new TextException(file + " is no text but " + each.what());
             }

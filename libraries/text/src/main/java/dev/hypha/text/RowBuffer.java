@@ -37,8 +37,8 @@ final class RowBuffer {
     private long nextLine = 1;
     private int linesWithin;
     private boolean filled;
-    private boolean stray;
-    private boolean foreign;
+    private boolean strayQuote;
+    private boolean otherSeparators;
 
     /// @param numbers whether lines that begin with `#` or `%` are comments
     RowBuffer(InputStream in, boolean numbers) throws IOException {
@@ -65,7 +65,7 @@ final class RowBuffer {
         limit = length;
         bytes[limit] = '\n';
         int after = split(0);
-        stray |= after < limit;
+        strayQuote |= after < limit;
         return filled;
     }
 
@@ -76,15 +76,15 @@ final class RowBuffer {
 
     /// Sets the separator for the following rows.
     ///
-    /// @param isAlert whether [#isForeign] reports other separators in rows that are divided by blanks
-    void use(Separator separator, boolean isAlert) {
+    /// @param reportsOthers whether [#hasOtherSeparators] reports other separators in rows that are divided by blanks
+    void use(Separator separator, boolean reportsOthers) {
         Arrays.fill(kinds, (byte) 0);
         kinds[' '] = BLANK;
         kinds['\t'] = BLANK;
         kinds['\n'] = END;
         kinds['\r'] = END;
         if (separator.isBlanks()) {
-            if (isAlert) {
+            if (reportsOthers) {
                 kinds[','] = SIGN;
                 kinds[';'] = SIGN;
                 kinds['|'] = SIGN;
@@ -169,7 +169,7 @@ final class RowBuffer {
 
     /// Runs an action for each of the next rows without leaving the current position, up to a number of rows, and
     /// only for rows that are in the buffer.
-    void look(int rowsMax, Runnable each) throws IOException {
+    void lookAhead(int rowsMax, Runnable each) throws IOException {
         int p = at;
         for (int rows = 0; rows < rowsMax && p < limit; ) {
             int after = isComment(p) ? skipLine(p) : split(p);
@@ -232,8 +232,8 @@ final class RowBuffer {
         int stopAt = stop;
         size = 0;
         filled = false;
-        stray = false;
-        foreign = false;
+        strayQuote = false;
+        otherSeparators = false;
         linesWithin = 0;
         int p = from;
         while (true) {
@@ -264,7 +264,7 @@ final class RowBuffer {
             if (kind == END) {
                 return afterEnd(p);
             } else if (kind == SIGN) {
-                foreign = stopAt == BLANK;
+                otherSeparators = stopAt == BLANK;
                 p++;
             }
         }
@@ -291,7 +291,7 @@ final class RowBuffer {
                 if (!ended) {
                     return MORE;
                 }
-                stray = true; // the quote is never closed
+                strayQuote = true; // the quote is never closed
                 add(open, limit, false);
                 return limit;
             }
@@ -314,7 +314,7 @@ final class RowBuffer {
                 p++;
             }
             if (kinds[bytes[p] & 0xFF] < stop) {
-                stray = true;
+                strayQuote = true;
                 while (kinds[bytes[p] & 0xFF] < stop) {
                     p++;
                 }
@@ -367,18 +367,18 @@ final class RowBuffer {
     }
 
     /// Goes back to the beginning of the current row.
-    void back() {
+    void rewind() {
         at = begin;
         nextLine = line;
     }
 
     /// Whether a quote is not closed, or closed in the middle of a field.
-    boolean isStray() {
-        return stray;
+    boolean hasStrayQuote() {
+        return strayQuote;
     }
 
     /// Whether this row is divided by blanks, and also contains other separators.
-    boolean isForeign() {
-        return foreign;
+    boolean hasOtherSeparators() {
+        return otherSeparators;
     }
 }

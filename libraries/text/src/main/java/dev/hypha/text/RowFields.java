@@ -31,7 +31,7 @@ public final class RowFields {
         if (!row.load(bytes, from, length)) {
             return List.of();
         }
-        if (row.isStray()) {
+        if (row.hasStrayQuote()) {
             throw new IllegalArgumentException(
                     "a quote is not closed, or closed before its field ends; double the quotes within quotes");
         }
@@ -48,7 +48,7 @@ public final class RowFields {
     /// @throws NumberFormatException if it is no number, or ambiguous; the message continues after a field's name
     public String withPoint(String field) {
         String number = Texts.trimmed(field);
-        var _ = Decimals.alone(number, decimal, separator);
+        var _ = Decimals.parseAlone(number, decimal, separator);
         return number.replace(',', '.');
     }
 

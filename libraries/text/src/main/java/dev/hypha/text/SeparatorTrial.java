@@ -21,18 +21,18 @@ final class SeparatorTrial {
     static SeparatorTrial of(RowBuffer rows, Separator separator, int rowsMax) throws IOException {
         SeparatorTrial tally = new SeparatorTrial();
         rows.use(separator);
-        rows.look(rowsMax, () -> tally.add(rows));
+        rows.lookAhead(rowsMax, () -> tally.add(rows));
         return tally;
     }
 
     private void add(RowBuffer row) {
         isRegular &=
-                !row.isStray() && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
+                !row.hasStrayQuote() && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
         width = Math.max(width, row.size());
         boolean ofNumbers = true;
         for (int field = 0; field < row.size(); field++) {
             boolean isEmpty = row.begin(field) == row.end(field);
-            ofNumbers &= isEmpty || Numbers.isLike(row, field);
+            ofNumbers &= isEmpty || Numbers.hasOnlyNumberCharacters(row, field);
             if (field == used.size()) {
                 used.add(false);
             }

@@ -32,7 +32,7 @@ public final class TextRows implements AutoCloseable {
     private final Separator separator;
     private final Decimals decimals;
     private final List<String> header;
-    private boolean isAlert;
+    private boolean reportsOthers;
     private long line;
 
     private TextRows(Path file, TextFormat format, InputStream in) throws IOException {
@@ -46,8 +46,8 @@ public final class TextRows implements AutoCloseable {
         Optional<Separator> known = format.separator().isPresent() ? format.separator() : Layout.separator(row);
         this.separator = known.orElseThrow(() -> new TextException("the rows of " + file
                 + " may be divided by comma or by semicolon;" + " choose one with the option 'separator'"));
-        this.isAlert = format.numbers() && format.separator().isEmpty();
-        row.use(separator, isAlert);
+        this.reportsOthers = format.numbers() && format.separator().isEmpty();
+        row.use(separator, reportsOthers);
         this.decimals = new Decimals(format.decimal(), separator);
         Layout layout = Layout.of(row, format.header());
         this.header = layout.header();
@@ -113,11 +113,11 @@ public final class TextRows implements AutoCloseable {
         } catch (CharacterCodingException e) {
             throw undecodable(file, row.linesPassed());
         }
-        if (isAlert && (row.isForeign() || (row.size() == 1 && row.hasBlanksOrSigns()))) {
-            divideByItsOwn();
+        if (reportsOthers && (row.hasOtherSeparators() || (row.size() == 1 && row.hasBlanksOrSigns()))) {
+            splitByOwnSeparator();
         }
         line = row.line();
-        if (row.isStray()) {
+        if (row.hasStrayQuote()) {
             throw refuse("a quote in it is not closed, or closed before the field ends: '" + shown()
                     + "'; double the quotes within quotes");
         }
@@ -126,14 +126,14 @@ public final class TextRows implements AutoCloseable {
 
     /// Handles a row that the separator does not divide. It may have another separator, for example if files were
     /// joined.
-    private void divideByItsOwn() throws IOException {
-        row.back();
+    private void splitByOwnSeparator() throws IOException {
+        row.rewind();
         Separator own = Layout.separatorOfNext(row).orElse(separator);
         // The separator is blanks, so commas in this row and the following ones are decimal signs.
-        isAlert = !own.isBlanks() || !separator.isBlanks();
+        reportsOthers = !own.isBlanks() || !separator.isBlanks();
         row.use(own);
         row.next();
-        row.use(separator, isAlert);
+        row.use(separator, reportsOthers);
     }
 
     /// The number of fields in the row.

@@ -53,7 +53,7 @@ public final class ChannelLinks implements Links {
     }
 
     @Override
-    public void exchange(Talk talk, Listen listen) throws IOException, InterruptedException {
+    public void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         Thread self = Thread.currentThread();
         List<Thread> listeners = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class ChannelLinks implements Links {
                     .name("graph-listener-" + peer.worker())
                     .start(() -> {
                         try {
-                            listen.from(peer.worker(), peer.reader());
+                            receiver.from(peer.worker(), peer.reader());
                         } catch (InterruptedException e) {
                             // Another thread of this exchange has failed.
                         } catch (IOException | RuntimeException | Error e) {
@@ -74,7 +74,7 @@ public final class ChannelLinks implements Links {
         }
         try {
             for (Peer peer : peers) {
-                talk.to(peer.worker(), peer.writer());
+                sender.to(peer.worker(), peer.writer());
             }
             for (Thread listener : listeners) {
                 listener.join();

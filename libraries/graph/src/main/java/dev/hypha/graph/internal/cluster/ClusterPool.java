@@ -20,8 +20,8 @@ import dev.hypha.graph.Report;
 import dev.hypha.graph.WorkerStart;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.edges.Assignment;
-import dev.hypha.graph.internal.engine.Breakdown;
 import dev.hypha.graph.internal.engine.DriverEvent;
+import dev.hypha.graph.internal.engine.FatalFailures;
 import dev.hypha.graph.internal.engine.WorkerPool;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
@@ -127,7 +127,7 @@ final class ClusterPool implements WorkerPool {
         long begun = System.nanoTime();
         boolean isReported = false;
         while (true) {
-            if (awaitGo()) {
+            if (awaitResume()) {
                 begun = System.nanoTime();
             }
             List<NodeId> nodes = admitted();
@@ -183,7 +183,7 @@ final class ClusterPool implements WorkerPool {
     }
 
     /// @return whether this method had to wait
-    private boolean awaitGo() throws InterruptedException {
+    private boolean awaitResume() throws InterruptedException {
         boolean waited = false;
         while (master.order() == DriverOrder.PAUSE) {
             driver.hold(true);
@@ -295,7 +295,7 @@ final class ClusterPool implements WorkerPool {
                 if (cancelled) {
                     return;
                 }
-                Optional<Report.Broken> broken = Breakdown.of(outcome);
+                Optional<Report.Broken> broken = FatalFailures.of(outcome);
                 if (broken.isPresent()) {
                     events.add(new DriverEvent.Reported(execution, start.worker(), broken.get()));
                     return;
@@ -322,7 +322,7 @@ final class ClusterPool implements WorkerPool {
             boolean interrupted = false;
             try {
                 Optional<Outcome<Report>> outcome = handle.outcome(FAREWELL);
-                broken = broken.or(() -> outcome.flatMap(Breakdown::of));
+                broken = broken.or(() -> outcome.flatMap(FatalFailures::of));
                 if (outcome.orElse(null) instanceof Outcome.Failed<Report> failed
                         && !(failed.failure() instanceof Failure.Threw)
                         && !(failed.failure() instanceof Failure.Cancelled)) {

@@ -56,14 +56,14 @@ final class DriverReports implements JobListener {
             before = progress.phase();
             progress = now;
         }
-        if (isWorthALine(before, now.phase())) {
+        if (isLogged(before, now.phase())) {
             link.note(now.phase().name().toLowerCase(Locale.ROOT) + " after superstep " + now.superstep());
         } else {
             link.changed();
         }
     }
 
-    private static boolean isWorthALine(Phase before, Phase now) {
+    private static boolean isLogged(Phase before, Phase now) {
         return now != before && now != Phase.COMMIT && !(now == Phase.SUPERSTEP && before == Phase.COMMIT);
     }
 

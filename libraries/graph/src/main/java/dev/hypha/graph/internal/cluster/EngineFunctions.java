@@ -26,10 +26,10 @@ import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.SourceWarnings;
 import dev.hypha.graph.internal.edges.TopologyLoader;
-import dev.hypha.graph.internal.engine.Breakdown;
 import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverEvent;
 import dev.hypha.graph.internal.engine.DriverLoop;
+import dev.hypha.graph.internal.engine.FatalFailures;
 import dev.hypha.graph.internal.engine.Links;
 import dev.hypha.graph.internal.engine.Worker;
 import dev.hypha.jobs.internal.DrainWatch;
@@ -113,7 +113,7 @@ public final class EngineFunctions {
             if (e instanceof ChannelException || task.runtime().self().state() != NodeInfo.State.ACTIVE) {
                 throw e; // the driver is lost, and not the job
             }
-            return new JobEnd(Optional.empty(), Breakdown.text("the driver on " + task.node(), e));
+            return new JobEnd(Optional.empty(), FatalFailures.text("the driver on " + task.node(), e));
         }
     }
 
@@ -159,7 +159,7 @@ public final class EngineFunctions {
                 // The driver starts another worker, up to its limit of recoveries.
                 case ChannelException lost -> throw lost;
                 case CheckpointException lost when StorePatience.isLoss(lost) -> throw lost;
-                default -> Breakdown.of(who + " on " + task.node(), e);
+                default -> FatalFailures.of(who + " on " + task.node(), e);
             };
         }
     }

@@ -15,8 +15,8 @@ import java.util.Set;
 /// @param weight the column of its weight, or [#NONE]
 /// @param type the column that says `Directed` or `Undirected`, as Gephi writes it, or [#NONE]
 /// @param width the number of columns of a row
-/// @param isTold whether the job or the header names these columns, so that others have another meaning
-record EdgeColumns(int source, int target, int weight, int type, int width, boolean isTold) {
+/// @param isNamed whether the job or the header names these columns, so that others have another meaning
+record EdgeColumns(int source, int target, int weight, int type, int width, boolean isNamed) {
     static final int NONE = -1;
 
     private static final Set<String> SOURCES =
@@ -53,6 +53,11 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
         } else if (source.isPresent() || target.isPresent()) {
             throw unclear(rows, "only one end of edges has a name that is known");
         }
+        return firstColumns(isWeighted);
+    }
+
+    /// Source, target and perhaps the weight, in this order.
+    private static EdgeColumns firstColumns(boolean isWeighted) {
         return new EdgeColumns(0, 1, isWeighted ? 2 : NONE, NONE, isWeighted ? 3 : 2, false);
     }
 

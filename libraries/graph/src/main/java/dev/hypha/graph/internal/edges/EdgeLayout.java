@@ -13,7 +13,12 @@ final class EdgeLayout {
     /// @param distinct whether duplicate entries of a row count once, with the smallest of their weights
     /// @param untagged whether the lowest bit of each target is removed at the end
     /// @param pulled whether each superstep reads all rows, and no row is ever read alone; see [RowOrder]
-    record Shape(boolean weighted, boolean floats, boolean distinct, boolean untagged, boolean pulled) {}
+    record Shape(boolean weighted, boolean floats, boolean distinct, boolean untagged, boolean pulled) {
+        /// Rows that are read one by one, with their targets as they were added.
+        static Shape plain(boolean weighted, boolean floats, boolean distinct) {
+            return new Shape(weighted, floats, distinct, false, false);
+        }
+    }
 
     /// @param starts the first row of each partition, followed by the number of rows
     /// @param counts the number of entries of each row, including duplicates

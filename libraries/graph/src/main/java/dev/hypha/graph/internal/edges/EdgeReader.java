@@ -177,7 +177,7 @@ public record EdgeReader(TextEdges source) {
     /// @return what was left out, as the rest of a sentence that begins with the file
     private Optional<String> scanEdges(TextRows rows, EdgeConsumer consumer, long rowsMax) throws IOException {
         EdgeColumns columns = EdgeColumns.of(rows, source.format().columns(), source.weighted());
-        if (!columns.isTold() && rows.header().isEmpty()) {
+        if (!columns.isNamed() && rows.header().isEmpty()) {
             return scanFirstColumns(rows, consumer, rowsMax);
         }
         for (long row = 0; row < rowsMax && rows.next(); row++) {
@@ -234,7 +234,7 @@ public record EdgeReader(TextEdges source) {
 
     private TextException tooMany(TextRows rows, EdgeColumns columns) {
         String has = "it has " + rows.size() + " columns: '" + rows.shown() + "'; ";
-        if (columns.isTold()) {
+        if (columns.isNamed()) {
             return rows.refuse(has + "the names of columns are " + columns.width() + ": " + rows.header()
                     + "; say which have the edge by source.columns, such as 2,3");
         }

@@ -69,22 +69,22 @@ abstract class EdgeRouter {
         if (!tailHere && !headHere) {
             return;
         }
-        boolean heard = headHere || (tailHere && bothWays);
-        int tail = tailHere || heard ? tail(from, tailHere) : 0;
-        int head = heard || needs.neighbours() ? number(to, headHere) : 0;
+        boolean incoming = headHere || (tailHere && bothWays);
+        int tail = tailHere || incoming ? tail(from, tailHere) : 0;
+        int head = incoming || needs.neighbours() ? number(to, headHere) : 0;
         if (tailHere) {
             leave(tail, to, head, weight);
         }
-        if (heard) {
+        if (incoming) {
             boolean both = needs.direction() == Direction.BOTH;
             // If values travel in both directions, one table serves to collect and to push: its entries
             // are always vertices of this worker, and its rows include those of mirrors, which push.
             boolean mirrored = both && needs.pushes();
             if (mirrored ? tailHere : headHere) {
-                hear(head, bothWays ? tail << 1 : tail, weight);
+                collect(head, bothWays ? tail << 1 : tail, weight);
             }
             if (mirrored ? headHere && (bothWays || !tailHere) : bothWays && tailHere) {
-                hear(tail, bothWays ? head << 1 | 1 : head, weight);
+                collect(tail, bothWays ? head << 1 | 1 : head, weight);
             }
             if (!both && needs.pushes()) {
                 push(tail, head, weight);
@@ -123,8 +123,8 @@ abstract class EdgeRouter {
 
     /// Adds a vertex from which another one receives values; with a tag, if values travel in both directions
     /// along directed edges.
-    abstract void hear(int listener, int speaker, double weight) throws IOException;
+    abstract void collect(int receiver, int sender, double weight) throws IOException;
 
     /// Adds a vertex to which another one sends values.
-    abstract void push(int speaker, int listener, double weight) throws IOException;
+    abstract void push(int sender, int receiver, double weight) throws IOException;
 }

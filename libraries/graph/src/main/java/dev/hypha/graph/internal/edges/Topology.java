@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Topology {
     private final Assignment assignment;
     private final Partitioner.Division division;
-    private final SourceMark mark;
+    private final SourceFingerprint fingerprint;
     private final int[] starts;
     private final long[] ids;
     private final long[] members;
@@ -26,7 +26,7 @@ public final class Topology {
     Topology(
             Assignment assignment,
             Partitioner.Division division,
-            SourceMark mark,
+            SourceFingerprint fingerprint,
             int[] starts,
             long[] ids,
             int[] outDegrees,
@@ -36,7 +36,7 @@ public final class Topology {
             boolean tagged) {
         this.assignment = assignment;
         this.division = division;
-        this.mark = mark;
+        this.fingerprint = fingerprint;
         this.starts = starts;
         this.ids = ids;
         this.members = members(assignment, starts, ids);
@@ -56,9 +56,9 @@ public final class Topology {
         return assignment;
     }
 
-    /// The mark of the whole source.
-    public SourceMark mark() {
-        return mark;
+    /// The fingerprint of the whole source.
+    public SourceFingerprint fingerprint() {
+        return fingerprint;
     }
 
     /// The number of vertices and mirrors.
@@ -132,7 +132,7 @@ public final class Topology {
         long[] members = new long[assignment.partitions()];
         for (int partition : assignment.mine()) {
             for (int vertex = starts[partition]; vertex < starts[partition + 1]; vertex++) {
-                members[partition] = SourceMark.mix(members[partition] + ids[vertex]);
+                members[partition] = SourceFingerprint.mix(members[partition] + ids[vertex]);
             }
         }
         return members;

@@ -29,7 +29,7 @@ public final class TopologyLoader {
     private final boolean tagged;
 
     /// Whether there may be duplicate edges, and the program keeps no rows in which they could be found.
-    private final boolean doubtful;
+    private final boolean mayRepeatEdges;
 
     /// This worker's vertices, and mirrors, in the order in which they are found.
     private final LongIndex here = new LongIndex(1 << 10);
@@ -50,7 +50,8 @@ public final class TopologyLoader {
         this.space = space;
         this.bothWays = EdgeRouter.bothWays(source, needs);
         this.tagged = bothWays && needs.neighbours();
-        this.doubtful = !needs.neighbours() && !source.simple();
+        // An edge that is there twice counts once in a degree; without a table of neighbours, that needs one of its own.
+        this.mayRepeatEdges = !needs.neighbours() && !source.simple();
     }
 
     public static Topology load(
@@ -65,10 +66,10 @@ public final class TopologyLoader {
     }
 
     private Topology load() throws IOException {
-        SourceMark.Taker marked = new SourceMark.Taker(source);
-        Counter counter = new Counter(marked);
+        SourceFingerprint.Recorder recorder = new SourceFingerprint.Recorder(source);
+        Counter counter = new Counter(recorder);
         if (!source.edgesNameVertices()) {
-            marked.scanVertices(id -> {
+            recorder.scanVertices(id -> {
                 if (counter.isMine(id)) {
                     here.add(id);
                 }
@@ -79,7 +80,7 @@ public final class TopologyLoader {
         long[] ids = number(counter, starts);
         Filler filler = new Filler(counter, starts);
         filler.scan();
-        return filler.finish(ids, marked.mark());
+        return filler.finish(ids, recorder.fingerprint());
     }
 
     /// Sorts vertices and mirrors by partition and id, and assigns their numbers.
@@ -128,7 +129,7 @@ public final class TopologyLoader {
     /// Finds this worker's vertices and mirrors, and counts the length of rows.
     private final class Counter extends EdgeRouter {
         private final RowCounts left = new RowCounts();
-        private final RowCounts heard = new RowCounts();
+        private final RowCounts incoming = new RowCounts();
         private final RowCounts pushed = new RowCounts();
         private boolean floats = true;
 
@@ -167,14 +168,14 @@ public final class TopologyLoader {
         }
 
         @Override
-        void hear(int listener, int speaker, double weight) {
-            heard.add(listener);
+        void collect(int receiver, int sender, double weight) {
+            incoming.add(receiver);
             floats &= (float) weight == weight;
         }
 
         @Override
-        void push(int speaker, int listener, double weight) {
-            pushed.add(speaker);
+        void push(int sender, int receiver, double weight) {
+            pushed.add(sender);
         }
     }
 
@@ -188,9 +189,9 @@ public final class TopologyLoader {
 
         /// The targets of edges that may be duplicates, only to count them; these targets have separate
         /// numbers.
-        private final @Nullable Edges doubted;
+        private final @Nullable Edges forDegrees;
 
-        private final LongIndex doubtedEnds = new LongIndex(16);
+        private final LongIndex endsForDegrees = new LongIndex(16);
 
         Filler(Counter counter, int[] starts) throws IOException {
             super(source, assignment, needs, division);
@@ -200,7 +201,7 @@ public final class TopologyLoader {
             boolean weighted = needs.weights() || (needs.neighbours() && both && source.weighted());
             collected = table(
                     needs.collects() || both,
-                    counter.heard.renumbered(hereNumbers, mirrorNumbers),
+                    counter.incoming.renumbered(hereNumbers, mirrorNumbers),
                     new EdgeLayout.Shape(
                             weighted, counter.floats, !source.simple(), bothWays && !tagged, needs.pulls()));
             pushed = table(
@@ -208,11 +209,11 @@ public final class TopologyLoader {
                     counter.pushed.renumbered(hereNumbers, mirrorNumbers),
                     shape(counter, needs.weights()));
             neighbours = table(needs.neighbours() && !both, outDegrees, shape(counter, source.weighted()));
-            doubted = table(doubtful, outDegrees, shape(counter, false));
+            forDegrees = table(mayRepeatEdges, outDegrees, shape(counter, false));
         }
 
         private EdgeLayout.Shape shape(Counter counter, boolean weighted) {
-            return new EdgeLayout.Shape(weighted, counter.floats, !source.simple(), false, false);
+            return EdgeLayout.Shape.plain(weighted, counter.floats, !source.simple());
         }
 
         private @Nullable Edges table(boolean needed, int[] counts, EdgeLayout.Shape shape) throws IOException {
@@ -244,45 +245,45 @@ public final class TopologyLoader {
         void leave(int tail, long to, int head, double weight) throws IOException {
             if (neighbours != null) {
                 neighbours.add(tail, head, weight);
-            } else if (doubted != null) {
-                doubted.add(tail, doubtedEnds.add(to), 1);
+            } else if (forDegrees != null) {
+                forDegrees.add(tail, endsForDegrees.add(to), 1);
             }
         }
 
         @Override
-        void hear(int listener, int speaker, double weight) throws IOException {
+        void collect(int receiver, int sender, double weight) throws IOException {
             if (collected != null) {
-                collected.add(listener, speaker, weight);
+                collected.add(receiver, sender, weight);
             }
         }
 
         @Override
-        void push(int speaker, int listener, double weight) throws IOException {
+        void push(int sender, int receiver, double weight) throws IOException {
             if (pushed != null) {
-                pushed.add(speaker, listener, weight);
+                pushed.add(sender, receiver, weight);
             }
         }
 
-        Topology finish(long[] ids, SourceMark mark) throws IOException {
+        Topology finish(long[] ids, SourceFingerprint fingerprint) throws IOException {
             boolean both = needs.direction() == Direction.BOTH;
-            @Nullable Rows heard = collected == null ? null : collected.rows();
+            @Nullable Rows incoming = collected == null ? null : collected.rows();
             @Nullable Rows leads = neighbours == null ? null : neighbours.rows();
             if (needs.neighbours() && both) {
-                leads = heard;
+                leads = incoming;
             }
             @Nullable Rows pushes = pushed == null ? null : pushed.rows();
             if (needs.pushes() && both) {
-                pushes = heard;
+                pushes = incoming;
             }
-            int[] distinct = doubted == null ? outDegrees : doubted.distinctDegrees();
+            int[] distinct = forDegrees == null ? outDegrees : forDegrees.distinctDegrees();
             if (leads != null) {
-                countTold(leads, distinct);
+                countOutDegrees(leads, distinct);
             }
-            return new Topology(assignment, division, mark, starts, ids, distinct, heard, pushes, leads, tagged);
+            return new Topology(assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged);
         }
 
         /// Counts the edges that leave each vertex, where they are kept.
-        private void countTold(Rows leads, int[] degrees) {
+        private void countOutDegrees(Rows leads, int[] degrees) {
             for (int partition : assignment.mine()) {
                 Rows.Scan scan = leads.scan(starts[partition], starts[partition + 1]);
                 while (scan.next()) {

@@ -12,4 +12,11 @@ record Barrier(long superstep, long active, long messages, List<Double> aggregat
     Barrier {
         aggregated = List.copyOf(aggregated);
     }
+
+    /// The state before the first superstep.
+    ///
+    /// @param identities the values with which the aggregators begin
+    static Barrier initial(List<Double> identities) {
+        return new Barrier(0, 0, 0, identities);
+    }
 }

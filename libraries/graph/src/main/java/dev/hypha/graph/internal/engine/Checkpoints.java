@@ -78,7 +78,7 @@ public final class Checkpoints implements AutoCloseable {
     }
 
     /// Accepts only checkpoints of one program, and those of older releases, which do not name their program.
-    void keepTo(Optional<String> named) {
+    void requireProgram(Optional<String> named) {
         program = named;
     }
 

@@ -75,11 +75,11 @@ public final class Driver {
         this.supersteps = Math.min(supersteps, program.superstepsMax());
         this.round = new CheckpointRound(checkpointEvery);
         this.recoveriesMax = recoveriesMax;
-        this.barrier = none();
+        this.barrier = initialBarrier();
     }
 
-    private Barrier none() {
-        return new Barrier(0, 0, 0, StepScope.identities(program.aggregators()));
+    private Barrier initialBarrier() {
+        return Barrier.initial(StepScope.identities(program.aggregators()));
     }
 
     /// The initial effects.
@@ -186,11 +186,11 @@ public final class Driver {
         sums.clear();
     }
 
-    private List<DriverEffect> tellAll(Command command) {
-        return tellEach(worker -> command);
+    private List<DriverEffect> sendToAll(Command command) {
+        return sendToEach(worker -> command);
     }
 
-    private List<DriverEffect> tellEach(IntFunction<Command> command) {
+    private List<DriverEffect> sendToEach(IntFunction<Command> command) {
         awaitAll();
         List<DriverEffect> effects = new ArrayList<>();
         for (int worker = 0; worker < workers; worker++) {
@@ -277,11 +277,11 @@ public final class Driver {
         phase = Phase.BEGIN;
         clearCounts();
         if (latest.isEmpty()) {
-            return tellAll(new Command.Begin(vertices));
+            return sendToAll(new Command.Begin(vertices));
         }
         DriverEvent.Latest from = latest.get();
         List<Integer> owners = Assignment.even(from.pieces().size(), workers);
-        return tellEach(worker -> new Command.Restore(
+        return sendToEach(worker -> new Command.Restore(
                 vertices,
                 from.checkpoint(),
                 from.pieces().stream()
@@ -311,7 +311,7 @@ public final class Driver {
         }
         if (!cancelWanted && isFinished()) {
             phase = Phase.FINISH;
-            return tellAll(new Command.Write());
+            return sendToAll(new Command.Write());
         }
         return atBarrier();
     }
@@ -345,7 +345,7 @@ public final class Driver {
         }
         phase = Phase.SUPERSTEP;
         clearCounts();
-        effects.addAll(tellAll(new Command.Step(barrier.superstep() + 1, barrier.aggregated())));
+        effects.addAll(sendToAll(new Command.Step(barrier.superstep() + 1, barrier.aggregated())));
         return effects;
     }
 
@@ -400,7 +400,7 @@ public final class Driver {
         execution++;
         phase = Phase.INIT;
         awaited.clear();
-        barrier = none();
+        barrier = initialBarrier();
         return List.of(new DriverEffect.Halt(), new DriverEffect.Launch(execution));
     }
 

@@ -57,15 +57,15 @@ public final class DriverLoop {
     /// Makes the driver fail in tests.
     ///
     /// @param injected whether it fails before it performs an effect
-    public DriverLoop dying(BiPredicate<JobProgress, DriverEffect> injected) {
+    public DriverLoop failingBefore(BiPredicate<JobProgress, DriverEffect> injected) {
         deaths = injected;
         return this;
     }
 
     /// Continues only from checkpoints of this program, if the program has a permanent name.
-    public DriverLoop keepingTo(GraphProgram program) {
+    public DriverLoop requiringProgram(GraphProgram program) {
         if (checkpoints != null) {
-            checkpoints.keepTo(ProgramIdentity.of(program));
+            checkpoints.requireProgram(ProgramIdentity.of(program));
         }
         return this;
     }

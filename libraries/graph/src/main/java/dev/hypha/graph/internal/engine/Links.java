@@ -9,9 +9,9 @@ public interface Links extends AutoCloseable {
     /// Sends data to each other worker, and receives the data that each of them sends. Returns when everything is
     /// sent and received.
     ///
-    /// @param talk writes the data; called by this thread
-    /// @param listen reads the data; may be called by a separate thread for each worker
-    void exchange(Talk talk, Listen listen) throws IOException, InterruptedException;
+    /// @param sender writes the data; called by this thread
+    /// @param receiver reads the data; may be called by a separate thread for each worker
+    void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException;
 
     /// The number of bytes that were sent.
     long bytesSent();
@@ -21,13 +21,13 @@ public interface Links extends AutoCloseable {
 
     /// Writes the data for one worker.
     @FunctionalInterface
-    interface Talk {
+    interface Sender {
         void to(int worker, ColumnWriter out) throws IOException, InterruptedException;
     }
 
     /// Reads the data of one worker.
     @FunctionalInterface
-    interface Listen {
+    interface Receiver {
         void from(int worker, ColumnReader in) throws IOException, InterruptedException;
     }
 }

@@ -22,7 +22,7 @@ public final class LocalPool implements WorkerPool {
     private final Optional<CheckpointCatalog> catalog;
     private final Faults faults;
     private final String id = UUID.randomUUID().toString();
-    private final List<Lane> lanes = new ArrayList<>();
+    private final List<WorkerThread> threads = new ArrayList<>();
 
     /// Makes workers fail in tests.
     public interface Faults {
@@ -69,21 +69,21 @@ public final class LocalPool implements WorkerPool {
         List<Links> links = MemoryLinks.between(count);
         List<Integer> owners = Assignment.among(count, plan.owners());
         for (int worker = 0; worker < count; worker++) {
-            lanes.add(new Lane(execution, new Assignment(count, worker, owners), links.get(worker), events));
+            threads.add(new WorkerThread(execution, new Assignment(count, worker, owners), links.get(worker), events));
         }
-        lanes.forEach(Lane::start);
+        threads.forEach(WorkerThread::start);
         return count;
     }
 
     @Override
     public void send(int worker, Command command) {
-        lanes.get(worker).commands.add(command);
+        threads.get(worker).commands.add(command);
     }
 
     @Override
     public void halt() {
-        Threads.end(lanes);
-        lanes.clear();
+        Threads.end(threads);
+        threads.clear();
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class LocalPool implements WorkerPool {
     }
 
     /// The thread of one worker: a platform thread, because it computes and seldom waits.
-    private final class Lane extends Thread {
+    private final class WorkerThread extends Thread {
         final BlockingQueue<Command> commands = new LinkedBlockingQueue<>();
         private final int execution;
         private final int number;
@@ -100,7 +100,7 @@ public final class LocalPool implements WorkerPool {
         private final Links links;
         private final EventQueue events;
 
-        Lane(int execution, Assignment assignment, Links links, EventQueue events) {
+        WorkerThread(int execution, Assignment assignment, Links links, EventQueue events) {
             super("graph-worker-" + assignment.worker());
             setDaemon(true);
             this.execution = execution;
@@ -115,7 +115,7 @@ public final class LocalPool implements WorkerPool {
         public void run() {
             try (links;
                     worker) {
-                for (Command command = new Command.Load(); ; command = Patience.take(commands)) {
+                for (Command command = new Command.Load(); ; command = YieldingWait.take(commands)) {
                     if (faults.before(execution, number, command)) {
                         lose("taken down before " + command);
                         return;
@@ -134,7 +134,7 @@ public final class LocalPool implements WorkerPool {
                     lose(String.valueOf(e.getMessage()));
                     return;
                 }
-                report(Breakdown.of("worker " + number, e));
+                report(FatalFailures.of("worker " + number, e));
             }
         }
 

@@ -50,15 +50,15 @@ final class MemoryLinks implements Links {
     }
 
     @Override
-    public void exchange(Talk talk, Listen listen) throws IOException, InterruptedException {
+    public void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException {
         for (int other = 0; other < writers.length; other++) {
             if (other != worker) {
-                talk.to(other, writers[other]);
+                sender.to(other, writers[other]);
             }
         }
         for (int other = 0; other < readers.length; other++) {
             if (other != worker) {
-                listen.from(other, readers[other]);
+                receiver.from(other, readers[other]);
             }
         }
     }
@@ -91,7 +91,7 @@ final class MemoryLinks implements Links {
 
         ByteBuffer read(ByteBuffer used, int size) throws IOException, InterruptedException {
             free.add(used);
-            ByteBuffer batch = Patience.take(full);
+            ByteBuffer batch = YieldingWait.take(full);
             if (batch.remaining() < size) {
                 throw new IOException("a value of " + size + " bytes is cut off");
             }

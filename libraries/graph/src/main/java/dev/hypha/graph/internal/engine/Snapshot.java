@@ -4,7 +4,7 @@ import static dev.hypha.graph.internal.EngineAccess.access;
 
 import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.graph.ColumnWriter;
-import dev.hypha.graph.internal.edges.SourceMark;
+import dev.hypha.graph.internal.edges.SourceFingerprint;
 import dev.hypha.graph.internal.shards.Shard;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -39,7 +39,7 @@ final class Snapshot implements AutoCloseable {
             ColumnWriter writer = access().writer(chunks::add);
             writer.writeInt(vertices);
             shard.save(partition, writer);
-            SourceMark.OfPartition.of(shard.topology, partition).write(writer);
+            SourceFingerprint.OfPartition.of(shard.topology, partition).write(writer);
             access().flush(writer);
             contents.put(partition, chunks.finish());
         }

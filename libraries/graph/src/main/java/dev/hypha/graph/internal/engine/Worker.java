@@ -18,7 +18,7 @@ import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.Interruption;
 import dev.hypha.graph.internal.edges.Needs;
-import dev.hypha.graph.internal.edges.SourceMark;
+import dev.hypha.graph.internal.edges.SourceFingerprint;
 import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.internal.shards.Shard;
 import dev.hypha.graph.internal.shards.StepScope;
@@ -181,13 +181,13 @@ public final class Worker implements AutoCloseable {
         return shard;
     }
 
-    private void meet(long vertices) throws IOException, InterruptedException {
+    private void exchangeMirrorIds(long vertices) throws IOException, InterruptedException {
         vertexCount = vertices;
-        links.exchange(shard()::introduce, shard()::meet);
+        links.exchange(shard()::sendMirrorIds, shard()::receiveMirrorIds);
     }
 
     private Report begin(long vertices) throws IOException, InterruptedException {
-        meet(vertices);
+        exchangeMirrorIds(vertices);
         shard().step.begin(0, vertexCount, StepScope.identities(job.program().aggregators()));
         return stepped(0, shard().initialize());
     }
@@ -222,7 +222,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private Report restore(Command.Restore restore) throws IOException, InterruptedException {
-        meet(restore.vertexCount());
+        exchangeMirrorIds(restore.vertexCount());
         shard().step.begin(0, vertexCount, StepScope.identities(job.program().aggregators()));
         for (StoredPiece stored : restore.pieces()) {
             StorePatience.OF_WORKERS.get(() -> restore(restore.checkpoint(), stored));
@@ -241,7 +241,7 @@ public final class Worker implements AutoCloseable {
                         + ", if no other partitioner divides them");
             }
             shard().restore(stored.partition(), reader);
-            checkMark(stored.partition(), reader);
+            checkFingerprint(stored.partition(), reader);
             return vertices;
         } catch (CheckpointException e) {
             if (StorePatience.isLoss(e)) {
@@ -257,12 +257,12 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /// Refuses values that were computed from another graph. Checkpoints of older releases have no such mark.
-    private void checkMark(int partition, ColumnReader reader) throws IOException, InterruptedException {
+    /// Refuses values that were computed from another graph. Checkpoints of older releases have no such fingerprint.
+    private void checkFingerprint(int partition, ColumnReader reader) throws IOException, InterruptedException {
         Topology now = shard().topology;
-        Optional<SourceMark.OfPartition> before = SourceMark.OfPartition.read(reader);
+        Optional<SourceFingerprint.OfPartition> before = SourceFingerprint.OfPartition.read(reader);
         if (before.isPresent()) {
-            Optional<String> change = now.mark().changeSince(before.get().source());
+            Optional<String> change = now.fingerprint().changeSince(before.get().source());
             if (change.isPresent()) {
                 throw changed(change.get());
             }

@@ -101,12 +101,12 @@ final class ActiveVertex<V, M> implements VertexProgram.Vertex<V, M> {
 
     @Override
     public void sendToNeighbours(M message) {
-        shard.say(vertex, message);
+        shard.sendToNeighbours(vertex, message);
     }
 
     @Override
     public void send(long id, M message) {
-        shard.post(partition, id, message);
+        shard.sendTo(partition, id, message);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class DoubleShard extends Shard {
     /// The combined values that each vertex of a window receives.
     private final double[] combined;
 
-    private double[] heard = {};
+    private double[] received = {};
 
     DoubleShard(Topology topology, DoubleVertexProgram program) {
         super(topology, program);
@@ -56,8 +56,8 @@ final class DoubleShard extends Shard {
     }
 
     @Override
-    void met(int worker) {
-        column.meet(worker, exports(worker), mirrors(worker));
+    void onMirrorsKnown(int worker) {
+        column.setExchanged(worker, exports(worker), mirrors(worker));
     }
 
     @Override
@@ -157,13 +157,13 @@ final class DoubleShard extends Shard {
 
     private double reduce(int vertex, int[] targets, int from, int to) {
         int count = to - from;
-        if (heard.length < count) {
-            heard = Arrays.copyOf(heard, Math.max(count, 2 * heard.length));
+        if (received.length < count) {
+            received = Arrays.copyOf(received, Math.max(count, 2 * received.length));
         }
         for (int i = 0; i < count; i++) {
-            heard[i] = signals[targets[from + i]];
+            received[i] = signals[targets[from + i]];
         }
-        return program.reduce(values[vertex], heard, count);
+        return program.reduce(values[vertex], received, count);
     }
 
     @Override

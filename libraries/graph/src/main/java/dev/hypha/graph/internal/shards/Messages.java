@@ -12,8 +12,8 @@ public final class Messages<M> implements Iterator<M> {
     /// The number of bits by which a sender's number is shifted to make room for its tag.
     private final int tagBits;
 
-    private int[] speakers = {};
-    private @Nullable M[] heard;
+    private int[] senders = {};
+    private @Nullable M[] broadcasts;
     private Inbox<M> inbox = new Inbox<>(0);
     /// The next entry whose sender has sent a message, or `end`.
     private int at;
@@ -30,25 +30,25 @@ public final class Messages<M> implements Iterator<M> {
     @SuppressWarnings("unchecked") // an array of a type variable
     Messages(boolean tagged) {
         tagBits = tagged ? 1 : 0;
-        heard = (M[]) new Object[0];
+        broadcasts = (M[]) new Object[0];
     }
 
-    void open(RowBlock collected, @Nullable M[] said, Inbox<M> mail, int vertex) {
-        speakers = collected.targets();
-        heard = said;
-        inbox = mail;
+    void open(RowBlock collected, @Nullable M[] sent, Inbox<M> direct, int vertex) {
+        senders = collected.targets();
+        broadcasts = sent;
+        inbox = direct;
         end = collected.to(vertex);
-        at = said(collected.from(vertex));
-        entry = mail.first(vertex);
+        at = nextWithMessage(collected.from(vertex));
+        entry = direct.first(vertex);
         combined = null;
         count = 0;
     }
 
     /// The first entry from this one on whose sender has sent a message. The message itself is not kept in a
     /// field: that would cost more than reading it twice.
-    private int said(int from) {
+    private int nextWithMessage(int from) {
         int entryAt = from;
-        while (entryAt < end && heard[speakers[entryAt] >>> tagBits] == null) {
+        while (entryAt < end && broadcasts[senders[entryAt] >>> tagBits] == null) {
             entryAt++;
         }
         return entryAt;
@@ -91,8 +91,8 @@ public final class Messages<M> implements Iterator<M> {
     public M next() {
         M message;
         if (at < end) {
-            message = heard[speakers[at] >>> tagBits];
-            at = said(at + 1);
+            message = broadcasts[senders[at] >>> tagBits];
+            at = nextWithMessage(at + 1);
         } else if (entry != Inbox.NONE) {
             message = inbox.message(entry);
             entry = inbox.next(entry);

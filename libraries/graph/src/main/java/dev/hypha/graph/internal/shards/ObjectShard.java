@@ -30,14 +30,14 @@ final class ObjectShard<V, M> extends Shard {
     private final BitSet halted = new BitSet();
 
     /// The messages to all neighbours of the previous superstep, and those of the current one.
-    private @Nullable M[] heard;
-    private @Nullable M[] said;
+    private @Nullable M[] previousBroadcasts;
+    private @Nullable M[] broadcasts;
 
     /// Messages to single vertices, by the partition of the sender: of the previous superstep, and of the current
     /// one.
-    private Mail<M>[] posted;
-    private Mail<M>[] written;
-    private final Mail<M>[] arrived;
+    private AddressedMessages<M>[] posted;
+    private AddressedMessages<M>[] written;
+    private final AddressedMessages<M>[] arrived;
     private final Inbox<M> inbox;
     private final ActiveVertex<V, M> active;
     private long sent;
@@ -52,11 +52,11 @@ final class ObjectShard<V, M> extends Shard {
         this.combiner = program.combiner().orElse(null);
         this.collected = topology.collected().cursor();
         this.values = (V[]) new Object[topology.size()];
-        this.heard = (M[]) new Object[topology.size()];
-        this.said = (M[]) new Object[topology.size()];
-        this.posted = Mail.boxes(topology.assignment().partitions());
-        this.written = Mail.boxes(topology.assignment().partitions());
-        this.arrived = Mail.boxes(topology.assignment().workers());
+        this.previousBroadcasts = (M[]) new Object[topology.size()];
+        this.broadcasts = (M[]) new Object[topology.size()];
+        this.posted = AddressedMessages.array(topology.assignment().partitions());
+        this.written = AddressedMessages.array(topology.assignment().partitions());
+        this.arrived = AddressedMessages.array(topology.assignment().workers());
         this.inbox = new Inbox<>(topology.size());
         this.active = new ActiveVertex<>(this);
     }
@@ -69,12 +69,12 @@ final class ObjectShard<V, M> extends Shard {
         values[vertex] = value;
     }
 
-    void say(int vertex, M message) {
-        sent += said[vertex] == null ? 1 : 0;
-        said[vertex] = message;
+    void sendToNeighbours(int vertex, M message) {
+        sent += broadcasts[vertex] == null ? 1 : 0;
+        broadcasts[vertex] = message;
     }
 
-    void post(int partition, long id, M message) {
+    void sendTo(int partition, long id, M message) {
         sent++;
         written[partition].add(id, message);
     }
@@ -95,11 +95,11 @@ final class ObjectShard<V, M> extends Shard {
 
     @Override
     public void prepare() {
-        @Nullable M[] spoken = said;
-        said = heard;
-        heard = spoken;
-        Arrays.fill(said, null);
-        Mail<M>[] mail = written;
+        @Nullable M[] latest = broadcasts;
+        broadcasts = previousBroadcasts;
+        previousBroadcasts = latest;
+        Arrays.fill(broadcasts, null);
+        AddressedMessages<M>[] mail = written;
         written = posted;
         posted = mail;
         for (int i = 0; i < written.length; i++) {
@@ -111,14 +111,14 @@ final class ObjectShard<V, M> extends Shard {
     public void send(int worker, ColumnWriter out) throws IOException, InterruptedException {
         int[] exports = exports(worker);
         for (int i = 0; i < exports.length; i++) {
-            M message = heard[exports[i]];
+            M message = previousBroadcasts[exports[i]];
             if (message != null) {
                 out.writeInt(i);
                 messageType.write(message, out);
             }
         }
         out.writeInt(END);
-        for (Mail<M> mail : posted) {
+        for (AddressedMessages<M> mail : posted) {
             for (int i = 0; i < mail.size(); i++) {
                 if (topology.assignment().owners().get(topology.partitionOf(mail.id(i))) == worker) {
                     out.writeInt(1);
@@ -138,9 +138,9 @@ final class ObjectShard<V, M> extends Shard {
             if (i < 0 || i >= mirrors.length) {
                 throw new IOException("a mirror from 0 to " + (mirrors.length - 1) + " is expected, was " + i);
             }
-            heard[mirrors[i]] = messageType.read(in);
+            previousBroadcasts[mirrors[i]] = messageType.read(in);
         }
-        Mail<M> mail = arrived[worker];
+        AddressedMessages<M> mail = arrived[worker];
         while (in.readInt() != END) {
             mail.add(in.readLong(), messageType.read(in));
         }
@@ -164,14 +164,14 @@ final class ObjectShard<V, M> extends Shard {
 
     private void sort() {
         inbox.clear();
-        for (Mail<M> mail : posted) {
+        for (AddressedMessages<M> mail : posted) {
             for (int i = 0; i < mail.size(); i++) {
                 if (topology.assignment().isMine(topology.partitionOf(mail.id(i)))) {
                     inbox.add(here(mail.id(i)), mail.message(i));
                 }
             }
         }
-        for (Mail<M> mail : arrived) {
+        for (AddressedMessages<M> mail : arrived) {
             for (int i = 0; i < mail.size(); i++) {
                 inbox.add(here(mail.id(i)), mail.message(i));
             }
@@ -183,7 +183,7 @@ final class ObjectShard<V, M> extends Shard {
     private boolean compute(int vertex) {
         Interruption.check(); // each time, because a vertex with many messages may take long
         Messages<M> mine = active.messages();
-        mine.open(collected.at(vertex), heard, inbox, vertex);
+        mine.open(collected.at(vertex), previousBroadcasts, inbox, vertex);
         if (halted.get(vertex)) {
             if (!mine.hasNext()) {
                 return false;
@@ -207,14 +207,14 @@ final class ObjectShard<V, M> extends Shard {
     @Override
     public void save(int partition, ColumnWriter out) throws IOException, InterruptedException {
         for (int vertex = topology.start(partition); vertex < topology.end(partition); vertex++) {
-            M message = said[vertex];
+            M message = broadcasts[vertex];
             out.writeInt((halted.get(vertex) ? 1 : 0) | (message != null ? 2 : 0));
             valueType.write(values[vertex], out);
             if (message != null) {
                 messageType.write(message, out);
             }
         }
-        Mail<M> mail = written[partition];
+        AddressedMessages<M> mail = written[partition];
         out.writeInt(mail.size());
         for (int i = 0; i < mail.size(); i++) {
             out.writeLong(mail.id(i));
@@ -228,7 +228,7 @@ final class ObjectShard<V, M> extends Shard {
             int flags = in.readCount(3);
             halted.set(vertex, (flags & 1) != 0);
             values[vertex] = valueType.read(in);
-            said[vertex] = (flags & 2) != 0 ? messageType.read(in) : null;
+            broadcasts[vertex] = (flags & 2) != 0 ? messageType.read(in) : null;
         }
         written[partition].clear(); // remove the messages of a previous attempt, which the store has interrupted
         for (int count = in.readCount(Integer.MAX_VALUE); count > 0; count--) {

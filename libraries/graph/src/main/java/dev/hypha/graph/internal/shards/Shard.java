@@ -50,7 +50,7 @@ public abstract class Shard {
     }
 
     /// Sends another worker the ids of its vertices that have mirrors here.
-    public final void introduce(int worker, ColumnWriter out) throws IOException, InterruptedException {
+    public final void sendMirrorIds(int worker, ColumnWriter out) throws IOException, InterruptedException {
         out.writeInt(mirrors[worker].length);
         for (int mirror : mirrors[worker]) {
             out.writeLong(topology.id(mirror));
@@ -59,17 +59,17 @@ public abstract class Shard {
     }
 
     /// Receives the ids of the vertices that have mirrors at another worker.
-    public final void meet(int worker, ColumnReader in) throws IOException, InterruptedException {
+    public final void receiveMirrorIds(int worker, ColumnReader in) throws IOException, InterruptedException {
         int[] wanted = new int[in.readCount(topology.size())];
         for (int i = 0; i < wanted.length; i++) {
             wanted[i] = here(in.readLong());
         }
         exports[worker] = wanted;
-        met(worker);
+        onMirrorsKnown(worker);
     }
 
     /// Called when it is known which vertices are exchanged with a worker.
-    void met(int worker) {}
+    void onMirrorsKnown(int worker) {}
 
     /// The number of a vertex of this worker.
     final int here(long id) {

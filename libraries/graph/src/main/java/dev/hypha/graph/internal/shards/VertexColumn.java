@@ -22,7 +22,7 @@ final class VertexColumn {
 
     /// Sets the vertices that are exchanged with a worker: this worker's vertices with mirrors there, and the
     /// mirrors of that worker's vertices.
-    void meet(int worker, int[] exported, int[] mirrored) {
+    void setExchanged(int worker, int[] exported, int[] mirrored) {
         exports[worker] = placesOf(exported);
         mirrors[worker] = placesOf(mirrored);
     }

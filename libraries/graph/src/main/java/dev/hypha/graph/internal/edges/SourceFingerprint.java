@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param edges the number of edges
 /// @param ends a hash of the ends of the edges
 /// @param weights a hash of the ends and weights of the edges
-public record SourceMark(long vertices, long ids, long edges, long ends, long weights) {
+public record SourceFingerprint(long vertices, long ids, long edges, long ends, long weights) {
     private static final long ODD = 0x9E3779B97F4A7C15L;
     private static final long OTHER_ODD = 0xD1342543DE82EF95L;
     private static final int HALF = 32;
@@ -27,13 +27,13 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
         return mixed ^ (mixed >>> HALF);
     }
 
-    /// The mark at the end of a partition's piece of a checkpoint.
+    /// The fingerprint at the end of a partition's piece of a checkpoint.
     ///
     /// @param members a hash of the ids of its vertices
-    /// @param source the mark of the whole source
-    public record OfPartition(long members, SourceMark source) {
+    /// @param source the fingerprint of the whole source
+    public record OfPartition(long members, SourceFingerprint source) {
         public static OfPartition of(Topology topology, int partition) {
-            return new OfPartition(topology.members(partition), topology.mark());
+            return new OfPartition(topology.members(partition), topology.fingerprint());
         }
 
         public void write(ColumnWriter out) throws IOException, InterruptedException {
@@ -45,9 +45,9 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
             out.writeLong(source.weights);
         }
 
-        /// Reads a mark.
+        /// Reads a fingerprint.
         ///
-        /// @return empty at the end of the piece, as in older checkpoints, which have no marks
+        /// @return empty at the end of the piece, as in older checkpoints, which have no fingerprints
         public static Optional<OfPartition> read(ColumnReader in) throws IOException, InterruptedException {
             long members;
             try {
@@ -57,14 +57,14 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
             }
             return Optional.of(new OfPartition(
                     members,
-                    new SourceMark(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong())));
+                    new SourceFingerprint(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong())));
         }
     }
 
-    /// Describes the difference from an earlier mark.
+    /// Describes the difference from an earlier fingerprint.
     ///
     /// @return the description; empty if nothing has changed
-    public Optional<String> changeSince(SourceMark before) {
+    public Optional<String> changeSince(SourceFingerprint before) {
         if (equals(before)) {
             return Optional.empty();
         }
@@ -80,8 +80,8 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
                         : "it names other vertices");
     }
 
-    /// Computes the mark of a source during one scan, by one thread.
-    static final class Taker implements GraphSource {
+    /// Computes the fingerprint of a source during one scan, by one thread.
+    static final class Recorder implements GraphSource {
         private final GraphSource source;
         private long vertices;
         private long ids;
@@ -89,12 +89,12 @@ public record SourceMark(long vertices, long ids, long edges, long ends, long we
         private long ends;
         private long weights;
 
-        Taker(GraphSource source) {
+        Recorder(GraphSource source) {
             this.source = source;
         }
 
-        SourceMark mark() {
-            return new SourceMark(vertices, ids, edges, ends, weights);
+        SourceFingerprint fingerprint() {
+            return new SourceFingerprint(vertices, ids, edges, ends, weights);
         }
 
         @Override

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 /// Waits for events that are expected soon: a worker that has completed its part of a superstep waits for others that
 /// are about to. At first it only yields its processor to threads that want it, because waking a sleeping thread
 /// takes longer.
-final class Patience {
+final class YieldingWait {
     private static final long MOMENT_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    private Patience() {}
+    private YieldingWait() {}
 
     /// Takes an element from a queue.
     @SuppressWarnings("ThreadPriorityCheck") // to yield is a courtesy; nothing depends on it

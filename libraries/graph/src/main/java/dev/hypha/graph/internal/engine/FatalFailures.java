@@ -10,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Describes a worker's failure that would also happen to another worker in its place, so that the job ends.
-public final class Breakdown {
-    private static final Logger LOG = LoggerFactory.getLogger(Breakdown.class);
+public final class FatalFailures {
+    private static final Logger LOG = LoggerFactory.getLogger(FatalFailures.class);
     private static final int MEGABYTE_BITS = 20;
 
-    private Breakdown() {}
+    private FatalFailures() {}
 
     /// Creates the last report of a worker.
     ///

@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Deletes temporary files that crashed writers have left in a store's directory.
-final class Leftovers {
-    private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
+final class StaleTemporaryFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(StaleTemporaryFiles.class);
     private static final Duration AGE = Duration.ofHours(1);
 
     private final FileTime limit = FileTime.from(Instant.now().minus(AGE));
     private final FileOperations files;
 
-    private Leftovers(FileOperations files) {
+    private StaleTemporaryFiles(FileOperations files) {
         this.files = files;
     }
 
@@ -29,7 +29,7 @@ final class Leftovers {
     ///
     /// Links are not followed, because files outside the directory do not belong to the store.
     static void delete(Path directory, FileOperations files) throws IOException {
-        new Leftovers(files).deleteAmong(files.children(directory));
+        new StaleTemporaryFiles(files).deleteAmong(files.children(directory));
     }
 
     private void deleteAmong(List<Path> children) throws IOException {

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Messages to single vertices, in the order in which they were written.
-final class Mail<M> {
+final class AddressedMessages<M> {
     private long[] ids = new long[16];
     private final List<M> messages = new ArrayList<>();
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic class
-    static <M> Mail<M>[] boxes(int count) {
-        Mail<M>[] boxes = new Mail[count];
-        Arrays.setAll(boxes, i -> new Mail<>());
-        return boxes;
+    static <M> AddressedMessages<M>[] array(int count) {
+        AddressedMessages<M>[] array = new AddressedMessages[count];
+        Arrays.setAll(array, i -> new AddressedMessages<>());
+        return array;
     }
 
     void add(long id, M message) {
