@@ -162,7 +162,9 @@ public record ExecutionPlan(Optional<JobSpec> spec, List<Stage> stages, List<Int
 
     private static void describe(JobSpec spec, StringBuilder text) {
         text.append("job ").append(spec.name()).append('\n');
-        text.append("  source     ").append(SpecText.typed("type", spec.source())).append('\n');
+        text.append("  source     ")
+                .append(SpecText.typed("type", spec.source()))
+                .append('\n');
         text.append("  graph      ").append(SpecText.of(spec.schema())).append('\n');
         text.append("  algorithm  ")
                 .append(SpecText.with(spec.algorithm(), spec.parameters()))

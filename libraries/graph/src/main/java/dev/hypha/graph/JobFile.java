@@ -60,7 +60,8 @@ public final class JobFile {
             return JobPaths.checked(parse(file.toString(), TextFiles.read(file)));
         } catch (CharacterCodingException e) {
             throw new GraphException(
-                    Kind.SPECIFICATION, "the job file " + file + " is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
+                    Kind.SPECIFICATION,
+                    "the job file " + file + " is no text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         } catch (IOException e) {
             throw Failures.unreadable(Kind.SPECIFICATION, "the job file " + file + " cannot be read", e);
         }

@@ -156,7 +156,11 @@ public final class RolloutDriver implements AutoCloseable {
             RolloutDriver driver = new RolloutDriver(registry, Map.copyOf(settings), service);
             service.add(driver);
             DriverContext context = new DriverContext(
-                    runtime, new PlanStore(Coordination.of(runtime)), registry, new TaskCheckpoints(shared), service.metrics());
+                    runtime,
+                    new PlanStore(Coordination.of(runtime)),
+                    registry,
+                    new TaskCheckpoints(shared),
+                    service.metrics());
             try {
                 driver.candidacy = context.runForLeader(takeover);
             } catch (RuntimeException e) {

@@ -77,7 +77,7 @@ class PlanReaderTest extends LocalDriver {
                         .map(change -> change.after().orElseThrow())
                         .toList());
         String json = Texts.JSON
-                .valueToTree(YamlValues.read(PLAN, "the plan", Plan.LENGTH_MAX, _ -> {})
+                .valueToTree(YamlValues.read(PLAN, "the plan", PlanReader.LENGTH_MAX, _ -> {})
                         .orElseThrow())
                 .toPrettyString()
                 .replace("  ", "\t");

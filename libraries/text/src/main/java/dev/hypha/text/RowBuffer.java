@@ -76,7 +76,8 @@ final class RowBuffer {
 
     /// Sets the separator for the following rows.
     ///
-    /// @param reportsOthers whether [#hasOtherSeparators] reports other separators in rows that are divided by blanks
+    /// @param reportsOthers whether [#hasOtherSeparators] reports other separators in rows that are divided by
+    ///     blanks
     void use(Separator separator, boolean reportsOthers) {
         Arrays.fill(kinds, (byte) 0);
         kinds[' '] = BLANK;

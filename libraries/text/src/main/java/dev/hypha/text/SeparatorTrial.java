@@ -26,8 +26,8 @@ final class SeparatorTrial {
     }
 
     private void add(RowBuffer row) {
-        isRegular &=
-                !row.hasStrayQuote() && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
+        isRegular &= !row.hasStrayQuote()
+                && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
         width = Math.max(width, row.size());
         boolean ofNumbers = true;
         for (int field = 0; field < row.size(); field++) {

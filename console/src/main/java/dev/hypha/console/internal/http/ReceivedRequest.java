@@ -88,7 +88,8 @@ final class ReceivedRequest implements ApiRequest {
         try {
             return TextFiles.decode(body);
         } catch (CharacterCodingException e) {
-            throw ApiException.Kind.INVALID.because("the body is not text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
+            throw ApiException.Kind.INVALID.because(
+                    "the body is not text in UTF-8, UTF-16 or UTF-32; save it as UTF-8");
         }
     }
 

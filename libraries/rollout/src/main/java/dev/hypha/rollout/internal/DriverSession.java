@@ -61,7 +61,9 @@ final class DriverSession {
 
     /// Whether the driver is going away. A step that fails then has not failed by its own fault.
     boolean isEnding() {
-        return threads.isShutdown() || !leadership.valid() || context.runtime().self().state() != NodeInfo.State.ACTIVE;
+        return threads.isShutdown()
+                || !leadership.valid()
+                || context.runtime().self().state() != NodeInfo.State.ACTIVE;
     }
 
     /// The checkpoint of a task that this session has taken over, if it could be loaded.
@@ -144,7 +146,8 @@ final class DriverSession {
                         each.task(),
                         TaskMachine.on(
                                 each.task().value(),
-                                new TaskInput.Admit(new TaskRecord.Tenure(each.slot(), context.node(), leadership.token())),
+                                new TaskInput.Admit(
+                                        new TaskRecord.Tenure(each.slot(), context.node(), leadership.token())),
                                 Instant.now())))
                 .toList();
         try {
@@ -170,7 +173,8 @@ final class DriverSession {
     /// Starts a runner if the task has work and none runs.
     private void startRunnerIfDue(TaskRecord known) {
         schedule.plan(known.plan())
-                .ifPresent(planTasks -> planTasks.latest(known)
+                .ifPresent(planTasks -> planTasks
+                        .latest(known)
                         .filter(task -> TaskMachine.due(task.value()).isPresent() && !runners.containsKey(known.id()))
                         .ifPresent(task -> {
                             TaskRunner runner = new TaskRunner(this, planTasks.plan(), task);

@@ -42,9 +42,8 @@ public record EventFeed(PlanStore planStore, String prefix) {
         return planStore.coordination.stand(PlanStore.SPACE + "/" + key, CONSUMER_TTL, leadership -> {
             // The consumer runs on this thread, so that its exception ends the leadership and the event comes again.
             SynchronousQueue<RolloutEvent> next = new SynchronousQueue<>();
-            try (Subscription _ = watch(
-                            positions.get(key).map(Versioned::value).orElse(0L),
-                            event -> handOver(next, event))) {
+            try (Subscription _ =
+                    watch(positions.get(key).map(Versioned::value).orElse(0L), event -> handOver(next, event))) {
                 while (leadership.valid()) {
                     RolloutEvent event = next.take();
                     consumer.accept(event);

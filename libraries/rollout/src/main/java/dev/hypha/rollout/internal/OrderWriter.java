@@ -38,7 +38,9 @@ public record OrderWriter(PlanStore planStore, String plan) {
                                     .add(task.value().tenant()),
                             () -> accepting.add(task));
         }
-        if (order.verb() == Verb.CANCEL && accepting.isEmpty() && chosen.stream().anyMatch(OrderWriter::isCancelling)) {
+        if (order.verb() == Verb.CANCEL
+                && accepting.isEmpty()
+                && chosen.stream().anyMatch(OrderWriter::isCancelling)) {
             cancelWithoutDriver(); // the driver may have died since the first order
             return chosen.stream()
                     .filter(OrderWriter::isCancelling)
@@ -103,7 +105,8 @@ public record OrderWriter(PlanStore planStore, String plan) {
                     throw e;
                 }
                 atOnce = 1;
-                planStore.reload(open.remove().value())
+                planStore
+                        .reload(open.remove().value())
                         .filter(task -> !(input instanceof TaskInput.Order order)
                                 || TaskGuards.refusal(task.value(), order.verb())
                                         .isEmpty())
@@ -122,7 +125,8 @@ public record OrderWriter(PlanStore planStore, String plan) {
         var lastBeat = planStore.beats.get(PlanStore.HEARTBEAT);
         while (!cancelling().isEmpty() && lastBeat.equals(planStore.beats.get(PlanStore.HEARTBEAT))) {
             try (@Nullable
-                    Hold leadership = planStore.coordination
+                    Hold leadership = planStore
+                            .coordination
                             .tryLock(PlanStore.DRIVER_LOCK, DRIVER_LOCK_TTL)
                             .orElse(null)) {
                 if (leadership == null) {
@@ -141,8 +145,8 @@ public record OrderWriter(PlanStore planStore, String plan) {
     public void forget() throws InterruptedException {
         PlanTasks planTasks = new StatusReader(planStore, plan).tasks();
         if (planTasks.isActive() || planTasks.holdsLocks()) {
-            throw RolloutException.Kind.REFUSED.because(
-                    "the plan " + plan + " has not ended (" + planTasks.summary().counts() + "); cancel it first");
+            throw RolloutException.Kind.REFUSED.because("the plan " + plan + " has not ended ("
+                    + planTasks.summary().counts() + "); cancel it first");
         }
         planStore.remove(planTasks.plan());
     }

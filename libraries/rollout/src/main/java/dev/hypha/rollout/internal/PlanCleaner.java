@@ -118,7 +118,8 @@ public final class PlanCleaner implements Runnable {
             }
             // The tasks go last: while one is left, the next sweep finds the plan and finishes this.
             store.forget(plan);
-            planStore.delete(planStore.events.list(PlanStore.EVENTS + plan + "/").all().keySet());
+            planStore.delete(
+                    planStore.events.list(PlanStore.EVENTS + plan + "/").all().keySet());
             planStore.delete(tasks.reversed().stream()
                     .map(task -> PlanStore.TASKS + task.value().id())
                     .toList());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Stores a checked plan with its tasks. The plan's own record is written last, so no task starts before all are stored.
+/// Stores a checked plan. Its own record is written last, so no task starts before all are stored.
 public record PlanWriter(PlanStore planStore) {
 
     /// Adds a plan, unless one with its id is there.

@@ -140,7 +140,8 @@ final class RunningStep implements StepContext {
         if (key.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(runner.retryingCheckpointStore(() -> session.context().checkpoints().store().load(key.get()))
+        return Optional.of(runner.retryingCheckpointStore(
+                        () -> session.context().checkpoints().store().load(key.get()))
                 .map(TaskCheckpoints::bytes)
                 .orElseThrow(() -> new IllegalStateException(
                         "HYP-ROLL-007 the store has no snapshot " + key.get() + "; give all drivers the same store")));

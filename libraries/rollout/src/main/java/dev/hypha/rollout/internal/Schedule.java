@@ -57,7 +57,9 @@ final class Schedule {
 
     void addPlan(Versioned<PlanRecord> plan) {
         plans.putIfAbsent(plan.value().id(), new PlanTasks(plan));
-        Optional.ofNullable(tasksWithoutPlan.remove(plan.value().id())).orElse(List.of()).forEach(this::put);
+        Optional.ofNullable(tasksWithoutPlan.remove(plan.value().id()))
+                .orElse(List.of())
+                .forEach(this::put);
     }
 
     void removePlan(String id) {
@@ -73,7 +75,9 @@ final class Schedule {
     void put(Versioned<TaskRecord> task) {
         @Nullable PlanTasks planTasks = plans.get(task.value().plan());
         if (planTasks == null) {
-            tasksWithoutPlan.computeIfAbsent(task.value().plan(), _ -> new ArrayList<>()).add(task);
+            tasksWithoutPlan
+                    .computeIfAbsent(task.value().plan(), _ -> new ArrayList<>())
+                    .add(task);
             return;
         }
         Optional<Versioned<TaskRecord>> before = planTasks.latest(task.value());
@@ -82,7 +86,11 @@ final class Schedule {
             countLocksAndSlot(planTasks, task.value(), true);
             planTasks.put(task);
             updateIndex(queues, planTasks.plan().queue(), planTasks, planTasks.isActive());
-            planTasks.plan().locks().forEach(lock -> updateIndex(claimed, lock, planTasks, planTasks.isActive() || planTasks.holdsLocks()));
+            planTasks
+                    .plan()
+                    .locks()
+                    .forEach(lock ->
+                            updateIndex(claimed, lock, planTasks, planTasks.isActive() || planTasks.holdsLocks()));
         }
     }
 
@@ -93,7 +101,8 @@ final class Schedule {
         });
         for (String lock : task.assignment().locks()) {
             if (task.waits()) {
-                Map<PlanTasks, Integer> counts = wanted.computeIfAbsent(lock, _ -> new TreeMap<>(PlanTasks.BY_SUBMISSION));
+                Map<PlanTasks, Integer> counts =
+                        wanted.computeIfAbsent(lock, _ -> new TreeMap<>(PlanTasks.BY_SUBMISSION));
                 counts.merge(planTasks, adds ? 1 : -1, Integer::sum);
                 counts.remove(planTasks, 0);
                 wanted.remove(lock, Collections.<PlanTasks, Integer>emptyNavigableMap());
@@ -105,7 +114,8 @@ final class Schedule {
         }
     }
 
-    private static void updateIndex(Map<String, NavigableSet<PlanTasks>> index, String key, PlanTasks planTasks, boolean belongs) {
+    private static void updateIndex(
+            Map<String, NavigableSet<PlanTasks>> index, String key, PlanTasks planTasks, boolean belongs) {
         NavigableSet<PlanTasks> indexed = index.computeIfAbsent(key, _ -> new TreeSet<>(PlanTasks.BY_SUBMISSION));
         if (belongs) {
             indexed.add(planTasks);
@@ -121,9 +131,9 @@ final class Schedule {
     List<Admission> admissions(int max) {
         List<Admission> admitted = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        queues.forEach((queue, indexed) -> {
+        queues.forEach((queue, activePlans) -> {
             BitSet used = (BitSet) slots.getOrDefault(queue, new BitSet()).clone();
-            for (PlanTasks planTasks : indexed) {
+            for (PlanTasks planTasks : activePlans) {
                 boolean hasRoom = planTasks.visitDue(task -> {
                     if (admitted.size() >= max
                             || used.cardinality() >= planTasks.plan().maxConcurrency()) {
@@ -131,7 +141,8 @@ final class Schedule {
                     } else if (Collections.disjoint(taken, task.assignment().locks())
                             && obstacle(planTasks, task).isEmpty()) {
                         admitted.add(new Admission(
-                                planTasks.latest(task).orElseThrow(), new TaskRecord.Slot(queue, used.nextClearBit(0))));
+                                planTasks.latest(task).orElseThrow(),
+                                new TaskRecord.Slot(queue, used.nextClearBit(0))));
                         used.set(used.nextClearBit(0));
                         taken.addAll(task.assignment().locks());
                     }
@@ -146,7 +157,8 @@ final class Schedule {
     }
 
     private Optional<Obstacle> obstacle(PlanTasks planTasks, TaskRecord task) {
-        for (List<String> locks : List.of(task.assignment().locks(), planTasks.plan().locks())) {
+        for (List<String> locks :
+                List.of(task.assignment().locks(), planTasks.plan().locks())) {
             for (String lock : locks) {
                 @Nullable TaskRecord holder = held.get(lock);
                 if (holder != null
@@ -173,7 +185,8 @@ final class Schedule {
             }
         }
         return claimed.getOrDefault(lock, Collections.emptyNavigableSet()).stream()
-                .filter(other -> other.submittedRevision() < planTasks.submittedRevision() || (!other.equals(planTasks) && other.holdsLocks()))
+                .filter(other -> other.submittedRevision() < planTasks.submittedRevision()
+                        || (!other.equals(planTasks) && other.holdsLocks()))
                 .findFirst();
     }
 
@@ -181,7 +194,8 @@ final class Schedule {
     String explain(PlanTasks planTasks, TaskRecord task) {
         int used = slots.getOrDefault(planTasks.plan().queue(), new BitSet()).cardinality();
         return "waits for "
-                + planTasks.waveBefore(task)
+                + planTasks
+                        .waveBefore(task)
                         .map(other -> "wave " + other.assignment().wave() + " (" + other.tenant() + ": "
                                 + other.state().text() + ")")
                         .or(() -> obstacle(planTasks, task)
@@ -189,7 +203,8 @@ final class Schedule {
                         .orElse(
                                 used >= planTasks.plan().maxConcurrency()
                                         ? "a slot: " + used + " of "
-                                                + planTasks.plan().maxConcurrency() + " are taken by running or paused tasks"
+                                                + planTasks.plan().maxConcurrency()
+                                                + " are taken by running or paused tasks"
                                         : "a driver");
     }
 }

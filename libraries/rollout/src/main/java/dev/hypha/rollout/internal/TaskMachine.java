@@ -72,7 +72,8 @@ final class TaskMachine {
                         Optional.empty(),
                         Position.START,
                         stages.stream()
-                                .map(stage -> StageRecord.queued(stage.name(), stage.steps().size()))
+                                .map(stage -> StageRecord.queued(
+                                        stage.name(), stage.steps().size()))
                                 .toList(),
                         TaskRecord.Memory.EMPTY,
                         new PlanStatus.TaskTimes(Optional.empty(), Optional.empty(), Optional.empty()),
@@ -251,8 +252,7 @@ final class TaskMachine {
 
     private void advance(TaskInput.Done done) {
         switch (done.work().kind()) {
-            case VERIFY ->
-                position = position.afterVerification();
+            case VERIFY -> position = position.afterVerification();
             case RUN_STEP -> {
                 outputs = done.outputs().or(() -> outputs);
                 position = position.at(position.stage(), position.step() + 1);

@@ -51,9 +51,10 @@ final class TaskRunner {
         this.store = session.context().checkpoints();
         this.stored = stored;
         // This driver may lack a step or a permission that the one at submission had.
-        this.plan = new TenantPlan(session.context().registry(), plan, stored.value().assignment(), problem -> {
-            throw new IllegalArgumentException(problem);
-        });
+        this.plan = new TenantPlan(
+                session.context().registry(), plan, stored.value().assignment(), problem -> {
+                    throw new IllegalArgumentException(problem);
+                });
     }
 
     TaskRecord task() {
@@ -73,7 +74,8 @@ final class TaskRunner {
         MDC.setContextMap(Map.of("plan", task().plan(), "task", task().id(), "tenant", task().tenant()));
         try {
             reload(); // the watch may still be reporting what an earlier runner has done
-            apply(new TaskInput.Adopt(session.context().node(), session.leadership().token()));
+            apply(new TaskInput.Adopt(
+                    session.context().node(), session.leadership().token()));
             for (Optional<Work> due = TaskMachine.due(task());
                     due.isPresent() && !session.isEnding();
                     due = TaskMachine.due(task())) {
@@ -160,8 +162,8 @@ final class TaskRunner {
         Optional<HealthPoll> poll = plan.health(work.stage());
         String health = poll.isPresent() ? poll.get().await(this::progress) : "not checked";
         begin("the checkpoint");
-        CheckpointKey key =
-                TaskCheckpoints.checkpoint(task(), work.stage(), session.leadership().token());
+        CheckpointKey key = TaskCheckpoints.checkpoint(
+                task(), work.stage(), session.leadership().token());
         TaskCheckpoints.Saved checkpoint =
                 new TaskCheckpoints.Saved(task().stages().get(work.stage()).name(), outputs());
         lastCheckpoint = retryingCheckpointStore(() -> {
@@ -176,8 +178,9 @@ final class TaskRunner {
         if (key == null || task().memory().outputs().isPresent()) {
             return task().memory().outputs().orElse(Map.of());
         } else if (!lastCheckpoint.containsKey(key)) {
-            lastCheckpoint = retryingCheckpointStore(() ->
-                    session.restored(key).map(saved -> Map.of(key, saved)).orElseGet(() -> store.loadAll(List.of(key))));
+            lastCheckpoint = retryingCheckpointStore(() -> session.restored(key)
+                    .map(saved -> Map.of(key, saved))
+                    .orElseGet(() -> store.loadAll(List.of(key))));
         }
         return Optional.ofNullable(lastCheckpoint.get(key))
                 .orElseThrow(() -> new IllegalStateException("HYP-ROLL-007 the store has no checkpoint " + key
@@ -244,8 +247,8 @@ final class TaskRunner {
                 && (next.state() == RolloutState.COMPLETED || next.state() == RolloutState.ROLLED_BACK)
                 && plan.version().isPresent()) {
             // First, because the revision of the commit is that of its last write, which must be the task's.
-            writes.addFirst(
-                    retryingCoordination(() -> planStore.goodVersion(next, plan.version().orElseThrow())));
+            writes.addFirst(retryingCoordination(
+                    () -> planStore.goodVersion(next, plan.version().orElseThrow())));
         }
         try {
             stored = new Versioned<>(next, retryingCoordination(() -> planStore.coordination.commit(writes)));

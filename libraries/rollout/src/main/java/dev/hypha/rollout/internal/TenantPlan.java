@@ -74,7 +74,9 @@ final class TenantPlan {
                 own.put("type", "http");
             }
             return new TimedStep(
-                    type, registry.createStep(type, healthOptions(path, own)), Duration.ofDays(30)); // its tries limit it
+                    type,
+                    registry.createStep(type, healthOptions(path, own)),
+                    Duration.ofDays(30)); // its tries limit it
         }
         Duration usual = options("settings", Map.of("step.timeout", settings.getOrDefault("step.timeout", "10m")))
                 .duration("step.timeout", Duration.ofMinutes(10));

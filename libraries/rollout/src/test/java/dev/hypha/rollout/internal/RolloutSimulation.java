@@ -94,7 +94,7 @@ final class RolloutSimulation {
         for (int round = 0; advance(false); round++) {
             assertTrue(round < 10_000, "it never ends");
         }
-        assertTrue(schedule.plans().stream().noneMatch(book -> book.moves() || book.holds()), "a deadlock");
+        assertTrue(schedule.plans().stream().noneMatch(plan -> plan.isActive() || plan.holdsLocks()), "a deadlock");
     }
 
     private void submit() {

@@ -58,7 +58,10 @@ public final class Disk {
                 channel.force(true);
             } catch (IOException e) {
                 if (!CANNOT_FLUSH_FOLDERS.equals(e.getMessage())) {
-                    LOG.warn("names of files in {} may be lost if the power fails now: {}", folder, FileErrors.reason(e));
+                    LOG.warn(
+                            "names of files in {} may be lost if the power fails now: {}",
+                            folder,
+                            FileErrors.reason(e));
                 }
             }
         }

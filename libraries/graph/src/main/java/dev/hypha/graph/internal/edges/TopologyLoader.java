@@ -50,7 +50,6 @@ public final class TopologyLoader {
         this.space = space;
         this.bothWays = EdgeRouter.bothWays(source, needs);
         this.tagged = bothWays && needs.neighbours();
-        // An edge that is there twice counts once in a degree; without a table of neighbours, that needs one of its own.
         this.mayRepeatEdges = !needs.neighbours() && !source.simple();
     }
 
@@ -279,7 +278,8 @@ public final class TopologyLoader {
             if (leads != null) {
                 countOutDegrees(leads, distinct);
             }
-            return new Topology(assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged);
+            return new Topology(
+                    assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged);
         }
 
         /// Counts the edges that leave each vertex, where they are kept.

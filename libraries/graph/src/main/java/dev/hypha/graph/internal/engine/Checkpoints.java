@@ -226,7 +226,8 @@ public final class Checkpoints implements AutoCloseable {
             throw new GraphException(
                     Kind.CHECKPOINT,
                     "the checkpoint " + catalog.scope() + "#" + manifest.number() + " has " + property + " "
-                            + ProgramIdentity.describeStored(found) + ", and the job " + ProgramIdentity.describeStored(expected)
+                            + ProgramIdentity.describeStored(found) + ", and the job "
+                            + ProgramIdentity.describeStored(expected)
                             + "; give the job another name, " + remedy);
         }
     }

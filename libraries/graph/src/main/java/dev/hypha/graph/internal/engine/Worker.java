@@ -119,7 +119,8 @@ public final class Worker implements AutoCloseable {
             if (e instanceof RuntimeException known) {
                 throw known;
             }
-            throw new GraphException(Kind.FAILED, "worker " + assignment.worker() + " cannot " + Descriptions.of(command), e);
+            throw new GraphException(
+                    Kind.FAILED, "worker " + assignment.worker() + " cannot " + Descriptions.of(command), e);
         }
     }
 
@@ -283,7 +284,8 @@ public final class Worker implements AutoCloseable {
     private GraphException changed(String how) {
         return new GraphException(
                 Kind.CHECKPOINT,
-                "the source has changed since the job's checkpoint was made: " + how + ", in " + Descriptions.of(job.source())
+                "the source has changed since the job's checkpoint was made: " + how + ", in "
+                        + Descriptions.of(job.source())
                         + "; put it back as it was, or submit the job again, which begins without the checkpoint");
     }
 
