@@ -25,6 +25,7 @@ class ArchitectureTest {
             yaml.internal: *
             jobs.internal: cli graph graph-console stream
             placement.internal: runtime-core
+            testkit.internal: testkit testkit-cluster
 
             # Every configuration that names a store checks its paths in the same way.
             checkpoint.internal.StorePaths: runtime-cluster graph stream
