@@ -180,8 +180,7 @@ public final class StreamCluster {
         try {
             return request.send();
         } catch (JobException e) {
-            throw new StreamException(
-                    StreamException.Kind.REQUEST, e.getMessage().replaceFirst("^HYP-\\S+ ", ""), e);
+            throw new StreamException(StreamException.Kind.REQUEST, e.reason(), e);
         }
     }
 
@@ -191,9 +190,10 @@ public final class StreamCluster {
         } catch (CallFailedException e) {
             String message = e.failure().message();
             int own = message.indexOf("HYP-STREAM-");
-            throw StreamException.of(
-                    own < 0 ? e.failure().code() + " " + message : message.substring(own),
-                    StreamException.Kind.REQUEST);
+            throw own < 0
+                    ? new StreamException(
+                            StreamException.Kind.REQUEST, e.failure().code() + " " + message, e)
+                    : StreamException.of(message.substring(own), StreamException.Kind.REQUEST);
         }
     }
 }

@@ -31,27 +31,21 @@ final class JobHistory {
     private List<JobPoint> points = new ArrayList<>();
     private Duration spacing = Duration.ofMillis(400);
     private JobStatus status;
-    private long askedNanos;
     private Instant moved = Instant.now();
 
     record JobPoint(Instant at, long superstep, Optional<Long> checkpointed, long active, long messages) {}
 
-    JobHistory(SubmittedJob job, JobStatus status, long askedNanos) {
+    JobHistory(SubmittedJob job, JobStatus status) {
         this.job = job;
         this.status = status;
-        this.askedNanos = askedNanos;
     }
 
     /// Records a status and the lines of the log.
     ///
     /// @return what is worth an event, each as the end of a sentence
-    synchronized List<String> update(JobStatus now, List<String> lines, long asked) {
-        if (asked - askedNanos < 0) {
-            return List.of();
-        }
+    synchronized List<String> update(JobStatus now, List<String> lines) {
         JobStatus before = status;
         status = now;
-        askedNanos = asked;
         JobProgress progress = now.news().progress();
         if (!progress.equals(before.news().progress()) || now.state() != before.state()) {
             moved = Instant.now();
@@ -115,10 +109,6 @@ final class JobHistory {
 
     synchronized JobStatus status() {
         return status;
-    }
-
-    synchronized long askedNanos() {
-        return askedNanos;
     }
 
     /// When its progress last changed.

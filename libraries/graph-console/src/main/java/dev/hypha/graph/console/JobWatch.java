@@ -6,30 +6,22 @@ import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.core.TaskQuery;
 import dev.hypha.graph.GraphCluster;
-import dev.hypha.graph.GraphException;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.SubmittedJob;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.jobs.internal.MasterWatch;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the master for its jobs twice a second. Pages read this copy, so they do not stall while a lost master is
-/// replaced. Thread-safe.
-final class JobWatch {
+/// Keeps a [JobHistory] of each graph job, and asks the master twice a second. Thread-safe.
+final class JobWatch implements MasterWatch.Source {
     private static final Duration PERIOD = Duration.ofMillis(500);
-    private static final Duration STALE = Duration.ofSeconds(10);
-
-    /// How long a job stays listed that the master does not report. A new master first has to learn of its jobs.
-    private static final Duration FORGETTING = Duration.ofSeconds(30);
-
     private static final TaskQuery MASTERS = new TaskQuery("dev.hypha.graph.lead", List.of(), false, 1);
-    private static final Duration SEARCH_PERIOD = Duration.ofSeconds(1);
 
     private final ClusterRuntime runtime;
 
@@ -37,88 +29,49 @@ final class JobWatch {
     private final GraphMaster master;
 
     private final ConsolePart.Events events;
-    private final Map<String, JobHistory> jobs = new ConcurrentHashMap<>();
-    private final Thread thread;
-    private volatile long answeredNanos = System.nanoTime();
-    private volatile String trouble = "";
+    private final MasterWatch<JobHistory> copy = new MasterWatch<>(System::nanoTime);
 
     JobWatch(ClusterRuntime runtime, ConsolePart.Events events) {
-        this.master = new GraphMaster(runtime, STALE);
+        this.master = new GraphMaster(runtime, MasterWatch.STALE);
         this.runtime = runtime;
         this.events = events;
-        this.thread = Thread.ofVirtual().name("hypha-console-jobs").start(this::run);
+        copy.start("hypha-console-jobs", PERIOD, this);
     }
 
-    private void run() {
-        try {
-            while (true) {
-                if (hasMaster()) {
-                    follow();
-                } else {
-                    forgetUnreported(System.nanoTime());
-                    if (jobs.isEmpty()) {
-                        answeredNanos = System.nanoTime();
-                    }
-                }
-                Thread.sleep(SEARCH_PERIOD);
-            }
-        } catch (InterruptedException | IllegalStateException e) {
-            // The console or its runtime is closed.
-        }
-    }
-
-    /// Looks as an operator does. Questions to masters are ordinary calls, which would time out in the queues of full
-    /// nodes and count as failures, even in a cluster that never runs a job.
-    private boolean hasMaster() throws InterruptedException {
-        return runtime.operator().waiting(SEARCH_PERIOD).tasks(MASTERS).answered().values().stream()
+    @Override
+    public boolean hasMaster() throws InterruptedException {
+        return runtime.operator().waiting(MasterWatch.SEARCH_PERIOD).tasks(MASTERS).answered().values().stream()
                 .anyMatch(page -> page.total() > 0);
     }
 
-    /// Returns when the master no longer answers.
-    private void follow() throws InterruptedException {
-        try {
-            while (true) {
-                refresh();
-                Thread.sleep(PERIOD);
-            }
-        } catch (GraphException e) {
-            trouble = " " + e.getMessage();
-        }
-    }
-
-    private void forgetUnreported(long nowNanos) {
-        jobs.values().removeIf(job -> nowNanos - job.askedNanos() > FORGETTING.toNanos());
-    }
-
-    private void refresh() throws InterruptedException {
-        long asked = System.nanoTime();
+    @Override
+    public void refresh(long askedNanos) throws InterruptedException {
         for (JobStatus status : master.jobs(new MasterRequest.Jobs(""))) {
-            JobHistory unusedJob = record(status, asked);
+            JobHistory unusedJob = record(status, askedNanos);
         }
-        forgetUnreported(asked);
-        answeredNanos = System.nanoTime();
-        trouble = "";
     }
 
     /// Records a status, and fetches the job's log if it may have grown.
     ///
     /// @param askedNanos when the status was asked for; an answer to an earlier question does not replace it
     JobHistory record(JobStatus status, long askedNanos) throws InterruptedException {
-        @Nullable JobHistory known = jobs.get(status.id());
+        @Nullable JobHistory known = copy.job(status.id()).orElse(null);
         SubmittedJob job = known == null ? GraphCluster.find(runtime, status.id()) : known.job();
         boolean isUnchanged =
                 known != null && status.state().isEnd() && known.status().equals(status);
         List<String> log = isUnchanged ? List.of() : job.log(0).lines();
-        JobHistory history = jobs.computeIfAbsent(status.id(), _ -> new JobHistory(job, status, askedNanos));
-        for (String news : history.update(status, log, askedNanos)) {
-            events.add("jobs/" + status.id(), "the job " + status.name() + " " + news);
-        }
-        return history;
+        return copy.record(status.id(), askedNanos, before -> {
+            JobHistory history = before.orElseGet(() -> new JobHistory(job, status));
+            for (String news : history.update(status, log)) {
+                events.add("jobs/" + status.id(), "the job " + status.name() + " " + news);
+            }
+            return history;
+        });
     }
 
     /// All jobs: the unfinished ones first, then the latest first.
     List<JobHistory> jobs() {
-        return jobs.values().stream()
+        return copy.jobs().stream()
                 .map(job -> Map.entry(job.status(), job))
                 .sorted(Map.Entry.comparingByKey(
                         Comparator.comparing((JobStatus it) -> it.state().isEnd())
@@ -129,7 +82,7 @@ final class JobWatch {
 
     /// Finds a job by its id, or by its name as the command line does.
     JobHistory find(String job) throws InterruptedException {
-        @Nullable JobHistory known = jobs.get(job);
+        @Nullable JobHistory known = copy.job(job).orElse(null);
         if (known != null) {
             return known;
         }
@@ -143,13 +96,12 @@ final class JobWatch {
 
     /// Why the copy is old, if it is.
     Optional<String> stale() {
-        Duration age = Duration.ofNanos(System.nanoTime() - answeredNanos);
-        return age.compareTo(STALE) < 0
-                ? Optional.empty()
-                : Optional.of("No master of jobs has answered for " + Finding.text(age) + "." + trouble);
+        return copy.staleness()
+                .map(old -> ("No master of jobs has answered for " + Finding.text(old.age()) + ". " + old.trouble())
+                        .strip());
     }
 
     void close() {
-        thread.interrupt();
+        copy.close();
     }
 }

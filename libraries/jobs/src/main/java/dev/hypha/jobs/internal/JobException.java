@@ -1,6 +1,11 @@
 package dev.hypha.jobs.internal;
 
-/// The refusal of a request, or a master that does not answer. Libraries turn it into their own exceptions.
+import dev.hypha.Failure;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The refusal of a request, or a master that does not answer. Libraries turn it into their own exceptions, and keep
+/// it as the cause, so that callers need not read the message.
 public final class JobException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -21,19 +26,47 @@ public final class JobException extends RuntimeException {
         }
     }
 
+    private final Kind kind;
+    private final transient @Nullable Failure failure;
+
     /// Creates a refusal.
     ///
     /// @param kind the kind of refusal
     /// @param message the reason and the remedy, without the code
     public JobException(Kind kind, String message) {
-        super(kind.code + " " + message);
+        this(kind, message, Optional.empty());
     }
 
-    /// Creates a refusal from a message of another node.
-    ///
-    /// @param message the message, with its code
-    JobException(String message) {
-        super(message);
+    /// Creates a refusal that a failed call may have caused.
+    public JobException(Kind kind, String message, Optional<Failure> failure) {
+        super(kind.code + " " + message);
+        this.kind = kind;
+        this.failure = failure.orElse(null);
+    }
+
+    /// Restores the refusal of another node, which sends only the message. Its code tells the kind.
+    static JobException received(String message) {
+        for (Kind kind : Kind.values()) {
+            if (message.startsWith(kind.code + " ")) {
+                return new JobException(kind, message.substring(kind.code.length() + 1));
+            }
+        }
+        return new JobException(Kind.JOB, message);
+    }
+
+    /// The kind of refusal.
+    public Kind kind() {
+        return kind;
+    }
+
+    /// The failure of the call that is the reason, if there is one.
+    public Optional<Failure> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /// The message without its code.
+    public String reason() {
+        return getMessage().substring(kind.code.length() + 1);
     }
 
     /// The message, which begins with a code.

@@ -42,7 +42,9 @@ public final class MasterClient {
     private volatile @Nullable NodeId last;
 
     /// The reason why the last unanswered request got no answer.
-    private volatile String trouble = "";
+    private volatile Optional<Trouble> trouble = Optional.empty();
+
+    private record Trouble(Failure failure, String text) {}
 
     /// Creates a client.
     ///
@@ -65,7 +67,7 @@ public final class MasterClient {
             Optional<MasterAnswer> answer = tryOnce(request);
             if (answer.isPresent()) {
                 if (answer.get() instanceof MasterAnswer.Refused(String message)) {
-                    throw new JobException(message);
+                    throw JobException.received(message);
                 }
                 return answer.get();
             }
@@ -79,15 +81,20 @@ public final class MasterClient {
     private JobException refused(Failure failure) {
         return new JobException(
                 Kind.MASTER,
-                "no master of " + kind.name() + " jobs can be asked: " + failure.code() + " " + failure.message());
+                "no master of " + kind.name() + " jobs can be asked: " + failure.code() + " " + failure.message(),
+                Optional.of(failure));
     }
 
     private JobException noneAnswers(Duration patience) {
+        Optional<Trouble> seen = trouble;
         return new JobException(
                 Kind.MASTER,
                 "no master of jobs answers within " + patience.toSeconds()
                         + " s; start one with 'hypha job master'"
-                        + (trouble.isEmpty() ? "" : "; the last failure seen: " + trouble));
+                        + seen.map(it -> "; the last failure seen: " + it.text())
+                                .orElse(""),
+                // A node without the functions cannot lead, so it is not why the others gave no answer.
+                seen.map(Trouble::failure).filter(failure -> !(failure instanceof Failure.Incompatible)));
     }
 
     /// Whether the last known master's node has left. Sends no request.
@@ -108,7 +115,7 @@ public final class MasterClient {
         last = node;
         Optional<MasterAnswer> answer = answer(node, send(request, node, ANSWER_TIMEOUT));
         if (answer.isPresent() && !(answer.get() instanceof MasterAnswer.Elsewhere)) {
-            trouble = "";
+            trouble = Optional.empty();
             return answer;
         }
         master = null;
@@ -140,13 +147,13 @@ public final class MasterClient {
     }
 
     private Optional<MasterAnswer> answer(NodeId node, Sent<?> request) throws InterruptedException {
-        request.failure().ifPresent(failure -> note("node " + node + ": " + failure.code() + " " + failure.message()));
+        request.failure().ifPresent(failure -> note("node " + node + ": ", failure));
         return request.answer();
     }
 
     /// Records a possible reason for a missing answer. It is reported if there is no answer in the end.
-    private void note(String failure) {
-        trouble = JobJournal.cut(failure);
+    private void note(String where, Failure failure) {
+        trouble = Optional.of(new Trouble(failure, JobJournal.cut(where + failure.code() + " " + failure.message())));
     }
 
     /// A node that leads.
@@ -227,12 +234,14 @@ public final class MasterClient {
         if (runtime.spawn(kind.startMaster(settings).within(patience)).outcome() instanceof Outcome.Failed<?> failed) {
             if (failed.failure() instanceof Failure.Threw threw) {
                 throw new JobException(
-                        Kind.MASTER, "no master can be started with " + settings.text() + ": " + threw.message());
+                        Kind.MASTER,
+                        "no master can be started with " + settings.text() + ": " + threw.message(),
+                        Optional.of(threw));
             }
             if (failed.failure() instanceof Failure.Denied || failed.failure() instanceof Failure.Incompatible) {
                 throw refused(failed.failure());
             }
-            note(failed.failure().code() + " " + failed.failure().message());
+            note("", failed.failure());
         }
         ask(new MasterRequest.Workers(), patience);
     }

@@ -1,11 +1,13 @@
 package dev.hypha.stream.console;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.security.Permission;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamException;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /// The routes of streams.
 ///
@@ -135,7 +136,7 @@ final class StreamRoutes {
         List<State> states = request.get(STATE);
         String name = request.get(NAME).toLowerCase(Locale.ROOT);
         List<StreamRow> found = watch.streams().stream()
-                .map(Sighting::status)
+                .map(ObservedStream::status)
                 .filter(job -> states.isEmpty() || states.contains(job.state()))
                 .filter(job -> job.name().toLowerCase(Locale.ROOT).contains(name))
                 .map(StreamRow::of)
@@ -196,7 +197,7 @@ final class StreamRoutes {
     }
 
     private void tell(ApiRequest request, String id, String deed) {
-        events.add(Sighting.link(id), request.user().identity() + " " + deed);
+        events.add(ObservedStream.link(id), request.user().identity() + " " + deed);
     }
 
     /// Gives the errors of streams their HTTP statuses.
@@ -216,9 +217,8 @@ final class StreamRoutes {
     }
 
     /// Whether no master has answered, or a call has failed with a code of the runtime.
-    private static boolean isUnanswered(StreamException failure) {
-        return Stream.of(" no master ", " HYP-")
-                .anyMatch(
-                        start -> failure.getMessage().startsWith(failure.kind().code() + start));
+    static boolean isUnanswered(StreamException failure) {
+        return failure.getCause() instanceof CallFailedException
+                || (failure.getCause() instanceof JobException cause && cause.kind() == JobException.Kind.MASTER);
     }
 }

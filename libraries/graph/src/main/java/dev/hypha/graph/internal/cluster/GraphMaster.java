@@ -38,7 +38,7 @@ public final class GraphMaster {
         try {
             return client.ask(request, patience);
         } catch (JobException e) {
-            throw Failures.of(e.getMessage());
+            throw translated(e);
         }
     }
 
@@ -49,7 +49,7 @@ public final class GraphMaster {
         try {
             return client.jobs(request, patience).stream().map(Statuses::status).toList();
         } catch (JobException e) {
-            throw Failures.of(e.getMessage());
+            throw translated(e);
         }
     }
 
@@ -60,7 +60,7 @@ public final class GraphMaster {
         try {
             return client.settled(patience);
         } catch (JobException e) {
-            throw Failures.of(e.getMessage());
+            throw translated(e);
         }
     }
 
@@ -74,7 +74,7 @@ public final class GraphMaster {
         try {
             client.ensure(settings, patience);
         } catch (JobException e) {
-            throw Failures.of(e.getMessage());
+            throw translated(e);
         }
     }
 
@@ -83,8 +83,14 @@ public final class GraphMaster {
         try {
             client.start(settings, patience);
         } catch (JobException e) {
-            throw Failures.of(e.getMessage());
+            throw translated(e);
         }
+    }
+
+    private static GraphException translated(JobException cause) {
+        GraphException failure = Failures.of(cause.getMessage());
+        failure.initCause(cause);
+        return failure;
     }
 
     /// The reason why a job has not begun, if its log ends with one.

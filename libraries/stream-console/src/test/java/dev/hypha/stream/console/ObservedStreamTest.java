@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class SightingTest {
+class ObservedStreamTest {
     private static StreamStatus status(State state, int attempt, long rounds) {
         StreamProgress progress = new StreamProgress(
                 StreamProgress.Phase.RUNNING,
@@ -43,7 +43,7 @@ class SightingTest {
 
     /// The finding at a second about a stream that was seen at seconds 0 and 20.
     private static String finding(State before, StreamStatus after, long second) {
-        return Sighting.first(status(before, 1, 5), at(0))
+        return ObservedStream.first(status(before, 1, 5), at(0))
                 .then(after, at(20))
                 .finding(at(second))
                 .map(Finding::title)

@@ -11,24 +11,24 @@ import java.util.Optional;
 ///
 /// @param moved when its state or its number of rounds last changed
 /// @param recovered when it last replaced its workers or its driver while it ran
-record Sighting(StreamStatus status, Instant moved, Optional<Instant> recovered) {
+record ObservedStream(StreamStatus status, Instant moved, Optional<Instant> recovered) {
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
     private static final Duration RECENT = Duration.ofMinutes(5);
 
     /// A stream is meant to run always, so its failure is still reported the next morning.
     private static final Duration FAILURE_SHOWN = Duration.ofDays(1);
 
-    static Sighting first(StreamStatus status, Instant now) {
-        return new Sighting(status, now, Optional.empty());
+    static ObservedStream first(StreamStatus status, Instant now) {
+        return new ObservedStream(status, now, Optional.empty());
     }
 
-    Sighting then(StreamStatus next, Instant now) {
+    ObservedStream then(StreamStatus next, Instant now) {
         boolean hasMoved = next.state() != status.state()
                 || next.progress().rounds() != status.progress().rounds();
         boolean hasRecovered = status.state() == StreamStatus.State.RUNNING
                 && (next.attempt() > status.attempt()
                         || next.progress().recoveries() > status.progress().recoveries());
-        return new Sighting(next, hasMoved ? now : moved, hasRecovered ? Optional.of(now) : recovered);
+        return new ObservedStream(next, hasMoved ? now : moved, hasRecovered ? Optional.of(now) : recovered);
     }
 
     /// The address of a stream's screen.
