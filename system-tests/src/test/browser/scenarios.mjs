@@ -6,8 +6,19 @@ let page;
 const link = (name) => page.getByRole("link", { name }).first();
 const press = (name) => page.getByRole("button", { name, exact: true }).click();
 const see = (text) => page.getByText(text).first().waitFor();
-const open = (screen) => page.getByRole("navigation").getByText(screen).click();
 const fact = (name) => page.locator(`dt:text-is("${name}") + dd`).innerText();
+
+async function open(screen) {
+  const navigation = page.getByRole("navigation");
+  if (page.viewportSize().width < 800) {
+    await navigation.waitFor({ state: "hidden" });
+    await press("Menu");
+  }
+  await navigation.getByRole("link", { name: screen }).click();
+}
+
+/** The titles of the screens in a group of the navigation. */
+const screensOf = (group) => page.getByRole("navigation").getByRole("group", { name: group }).getByRole("link").allInnerTexts();
 
 const scenarios = {
   async empty() {
@@ -144,6 +155,13 @@ const scenarios = {
         await inspect(page, `${colorScheme}-${name}`);
       }
     }
+    await press("Menu");
+    await page.getByRole("navigation").waitFor();
+    assert.deepEqual(await screensOf("Work"), ["Tasks", "Jobs", "Plans"]);
+    assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Dev cluster", "Coordination"]);
+    assert.equal(await page.getByRole("group", { name: "Data" }).count(), 0, "an empty group is not shown");
+    await inspect(page, "menu");
+    await press("Menu");
     await open("Tasks");
     await page.getByLabel("Name of the call").fill('& "MÄRZ');
     await see(/^1 task$/);

@@ -21,6 +21,13 @@ public interface ConsolePart extends AutoCloseable {
         return Optional.empty();
     }
 
+    /// The group in which the navigation lists [#page]. Called once.
+    ///
+    /// @return by default [Page.Group#WORK]
+    default Page.Group pageGroup() {
+        return Page.Group.WORK;
+    }
+
     /// A kind of job on the screen *Jobs*, which the console has if any part has a kind. `docs/console.md` lists what
     /// its script exports. Called once.
     ///

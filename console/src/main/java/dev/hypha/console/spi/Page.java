@@ -9,6 +9,16 @@ import java.util.Objects;
 /// @param title its label in the navigation
 /// @param script an ES module whose default export is a Preact component; `docs/console.md` lists what it can import
 public record Page(String name, String title, URL script) {
+    /// A group of screens in the navigation.
+    public enum Group {
+        /// What the cluster runs, such as tasks and jobs.
+        WORK,
+        /// The cluster itself, such as its nodes.
+        CLUSTER,
+        /// What the cluster stores.
+        DATA
+    }
+
     /// Checks the name.
     public Page {
         if (!name.matches("[a-z][a-z-]*")) {

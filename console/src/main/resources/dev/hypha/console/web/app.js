@@ -6,7 +6,12 @@ import Now from "./screens/now.js";
 import Tasks from "./screens/tasks.js";
 import Nodes from "./screens/nodes.js";
 
-const FIRST = [{ name: "", title: "Now", View: Now }, { name: "tasks", title: "Tasks", View: Tasks }, { name: "nodes", title: "Nodes", View: Nodes }];
+const FIRST = [
+  { name: "", title: "Now", View: Now },
+  { name: "tasks", title: "Tasks", group: "work", View: Tasks },
+  { name: "nodes", title: "Nodes", group: "cluster", View: Nodes },
+];
+const GROUPS = { work: "Work", cluster: "Cluster", data: "Data" };
 const THEME = "hypha-theme";
 
 /** Reads the address. A token in it is stored and removed, so that copied links do not contain it. */
@@ -63,9 +68,7 @@ function Frame({ session, at }) {
   return html`
     <header>
       <span class="brand"><img src="icon.svg" alt="" width="24" height="24" /> Hypha <span class="muted">${session.cluster}</span></span>
-      <nav aria-label="Screens">${pages.map((it, i) => html`
-        <a href="#/${it.name}" aria-current=${it === page ? "page" : null} title="Key ${i + 1}">${it.title}</a>`)}
-      </nav>
+      <${Navigation} pages=${pages} current=${page} place=${at.place} />
       <span class="tools">
         <button onClick=${() => setPaused(!paused)}>${paused ? "Resume updates" : "Freeze"}</button>
         <button onClick=${switchTheme}>Light / dark</button>
@@ -74,6 +77,26 @@ function Frame({ session, at }) {
       </span>
     </header>
     <main tabindex="-1"><${Screen} key=${at.place} page=${page} at=${at} session=${session} /></main>`;
+}
+
+/** The links to all screens, in groups. In a narrow window they are behind a button. */
+function Navigation({ pages, current, place }) {
+  const [open, setOpen] = useState(false);
+  useEffect(() => setOpen(false), [place]);
+  const links = (group) => pages.map((it, i) => it.group === group && html`
+    <a href="#/${it.name}" aria-current=${it === current ? "page" : null} title=${i < 9 ? `Key ${i + 1}` : null}
+      onClick=${() => setOpen(false)}>${it.title}</a>`);
+  const groups = Object.keys(GROUPS).filter((group) => pages.some((it) => it.group === group));
+  return html`
+    <button class="menu" aria-expanded=${open} aria-controls="screens" onClick=${() => setOpen(!open)}>Menu</button>
+    <nav id="screens" aria-label="Screens">
+      <div class="group"><div>${links(undefined)}</div></div>
+      ${groups.map((group) => html`
+        <div class="group" role="group" aria-labelledby="group-${group}">
+          <span id="group-${group}">${GROUPS[group]}</span>
+          <div>${links(group)}</div>
+        </div>`)}
+    </nav>`;
 }
 
 /** Shows a screen, after loading its script if it belongs to a library. */

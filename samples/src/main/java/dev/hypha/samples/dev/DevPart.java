@@ -35,6 +35,11 @@ record DevPart(DevCluster cluster, ClusterRuntime runtime) implements ConsolePar
     }
 
     @Override
+    public Page.Group pageGroup() {
+        return Page.Group.CLUSTER;
+    }
+
+    @Override
     public List<Route> routes() {
         return List.of(
                 Route.get("/dev", "Lists the worker processes. Only with hypha dev.")

@@ -20,11 +20,16 @@ public final class AllParts implements ConsolePart {
     private final ClusterWatch watch;
     private final List<ConsolePart> libraries = new ArrayList<>();
     private final List<Page> pages = new ArrayList<>();
+    private final List<PageLink> pageLinks = new ArrayList<>();
     private final List<Page> jobKinds = new ArrayList<>();
 
     record Session(String cluster, String user, List<PageLink> pages, List<PageLink> jobKinds) {}
 
-    record PageLink(String name, String title) {}
+    record PageLink(String name, String title, Page.Group group) {
+        PageLink(Page page, Page.Group group) {
+            this(page.name(), page.title(), group);
+        }
+    }
 
     private AllParts(ClusterRuntime runtime) {
         this.runtime = runtime;
@@ -41,14 +46,19 @@ public final class AllParts implements ConsolePart {
             all.libraries.forEach(part -> part.jobKind().ifPresent(all.jobKinds::add));
             all.jobKinds.sort(Comparator.comparing(Page::name));
             if (!all.jobKinds.isEmpty()) {
-                all.pages.add(Page.of("jobs", "Jobs", AllParts.class));
+                all.add(Page.of("jobs", "Jobs", AllParts.class), Page.Group.WORK);
             }
-            all.libraries.forEach(part -> part.page().ifPresent(all.pages::add));
+            all.libraries.forEach(part -> part.page().ifPresent(page -> all.add(page, part.pageGroup())));
             return all;
         } catch (RuntimeException e) {
             all.close();
             throw e;
         }
+    }
+
+    private void add(Page page, Page.Group group) {
+        pages.add(page);
+        pageLinks.add(new PageLink(page, group));
     }
 
     /// The screens of libraries, and their kinds of job.
@@ -73,13 +83,10 @@ public final class AllParts implements ConsolePart {
     }
 
     private Session session(ApiRequest request) {
-        return new Session(runtime.cluster(), request.user().identity().uri(), links(pages), links(jobKinds));
-    }
-
-    private static List<PageLink> links(List<Page> pages) {
-        return pages.stream()
-                .map(page -> new PageLink(page.name(), page.title()))
+        List<PageLink> kinds = jobKinds.stream()
+                .map(kind -> new PageLink(kind, Page.Group.WORK))
                 .toList();
+        return new Session(runtime.cluster(), request.user().identity().uri(), pageLinks, kinds);
     }
 
     @Override

@@ -89,6 +89,11 @@ final class CoordinationPart implements ConsolePart {
     }
 
     @Override
+    public Page.Group pageGroup() {
+        return Page.Group.CLUSTER;
+    }
+
+    @Override
     public List<Finding> findings() {
         GroupList now = groups;
         if (now.problems().isEmpty()) {
