@@ -28,7 +28,7 @@ completions() {
     elif ! is_command "$command"; then
         return
     elif [[ "$begun" == -* ]]; then
-        words="--help $({ cat "$pages/$command.${3:-}" || { "usage_$command" && cat "$pages/$command"; } || true; } \
+        words="--help $({ cat "$pages/$command.${3:-}" || command_help "$command" || true; } \
             2>/dev/null | sed -nE 's/^ {2,6}(-[a-z], )?(--[a-z][a-z-]*).*/\2/p')"
     elif [[ $# -eq 2 ]]; then
         for page in "$pages/$command".*; do

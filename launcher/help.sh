@@ -1,40 +1,48 @@
 # shellcheck shell=bash
-# The help texts of ./hypha and its commands, some of which the archive's bin/hypha prints too. Those of subcommands are
-# in the module cli.
+# The help texts of ./hypha and of the commands that Main does not have, some of which the archive's bin/hypha prints
+# too. Those of Main are in commands.sh.
 
 # Prints a line for each command that this launcher has.
 list_commands() {
     local name rest
-    while read -r name rest; do
+    describe_commands | while read -r name rest; do
         ! is_command "$name" || printf '  %-13s %s\n' "$name" "$rest"
-    done <<'END'
-  quickstart    count the words of the JDK's own sources on three worker processes, and check the result
-  dev           start a cluster with a web console and a small load on this machine
-  sample        run a sample, or list them all if no name is given
-  node          run a node until it is stopped; list, drain, cordon, label or taint the nodes of a cluster
-  task          list, describe, explain or cancel the tasks that run or wait on a cluster, or show their stack or log
-  fn            list the functions of a cluster's nodes
-  top           show live how busy the nodes and functions of a cluster are
-  console       serve a REST API and a web console for a running cluster
-  ca            make a certificate authority for a cluster; issue, sign and revoke certificates, let nodes join
-  cert          check a node's own certificate, fetch it with a token, renew it
-  policy        say who may do what: print a first policy, check one, test calls against it
-  job           run graph and stream jobs: submit, list, status, explain, logs, pause, resume, cancel, savepoint
-  plan          roll changes out to tenants in stages: submit, list, status, events, pause, resume, cancel, retry, rollback
-  coordination  show the consensus groups of a cluster, compare their replicas, retire a member
-  lock          list the locks of a cluster, and who waits for them
-  register      read, write, list and watch registers
-  topic         print the events of a topic
-  bench         run the benchmarks (JMH)
-  soak          disturb a cluster under load in rounds, and check after each that no call is unaccounted for
-  trial         run the fault scenarios of coordination, rollouts and streams at full length, on real processes
-  simulate      test the membership of a thousand simulated nodes with joins, losses, crashes and a partition
-  lab           like soak, with real network faults in network namespaces (Linux, root)
-  install       put Hypha into the local Maven repository, for projects of your own
-  docs          make the API documentation, to read in a browser
-  cache         make the cache with which nodes and commands start sooner
-  completion    print the completion of commands and options for bash and zsh
+    done
+}
+
+describe_commands() {
+    cat <<'END'
+quickstart Counts the words of the JDK's own sources on three worker processes, and checks the result.
+dev Starts a cluster with a web console and a small load on this machine.
+sample Runs a sample, or lists them all if no name is given.
 END
+    describe_main_commands
+    cat <<'END'
+bench Runs the benchmarks (JMH).
+soak Disturbs a cluster under load in rounds, and checks after each that no call is unaccounted for.
+trial Runs the fault scenarios of coordination, rollouts and streams at full length, on real processes.
+simulate Tests the membership of a thousand simulated nodes with joins, losses, crashes and a partition.
+lab Like soak, with real network faults in network namespaces (Linux, root).
+install Puts Hypha into the local Maven repository, for projects of your own.
+docs Makes the API documentation, to read in a browser.
+cache Makes the cache with which nodes and commands start sooner.
+completion Prints the completion of commands and options for bash and zsh.
+END
+}
+
+# Prints the help of a command.
+command_help() {
+    "usage_$1"
+    class_path_help "$1"
+}
+
+# Prints the option that the launchers take themselves, if it matters for a page of help such as job.submit.
+class_path_help() {
+    case "$1" in
+        node | console | *.submit)
+            printf '\n%s\n%s\n' 'More jars, with your functions and programs:' \
+                "      --class-path JARS   Separated as in a Java class path; they come first." ;;
+    esac
 }
 
 usage() {
@@ -88,15 +96,6 @@ no process or file remains.
 END
 }
 
-usage_console() {
-    cat <<'END'
-Usage: ./hypha console [--class-path JARS] --peer ENDPOINT [OPTIONS]
-
-  --class-path JARS  the functions that users can submit
-
-END
-}
-
 usage_completion() {
     cat <<'END'
 Usage: eval "$(./hypha completion)"
@@ -113,180 +112,6 @@ Usage: ./hypha sample [NAME [ARGUMENTS]]
 Runs a sample from samples/src/main/java/dev/hypha/samples. Without a name it lists all samples.
 
 ./hypha sample billing is an application with three workers: files, prices, failures, upgrades. Its --help says what can be set.
-END
-}
-
-usage_node() {
-    cat <<'END'
-Usage: ./hypha node [--class-path JARS] [OPTIONS]
-       ./hypha node ls --peer ENDPOINT [OPTIONS]
-       ./hypha node drain | cordon | uncordon NODE --peer ENDPOINT [OPTIONS]
-       ./hypha node label | taint NODE CHANGE... --peer ENDPOINT [OPTIONS]
-
-Runs a node until it is stopped with Ctrl-C, which drains it. It offers the functions on its class path: those of the
-samples, and those of JARS (separated as in a Java class path).
-
-  --config FILE       a YAML or properties file; docs/configuration.md lists the keys
-  --name NAME         the node's name, unique in the cluster
-  --cluster NAME      the cluster's name
-  --listen ENDPOINT   such as tcp://127.0.0.1:7101 (port 0 takes any free one) or unix:/path
-  --peer ENDPOINT     a node of the cluster; repeat for more
-  --label KEY=VALUE   a label by which calls can choose the node; repeat for more
-  --directory DIR     a folder from 'hypha ca issue' or 'hypha cert join', instead of the files below
-  --certificate FILE  the node's certificate in PEM: encrypts and authenticates all connections, and gives name and cluster
-  --key FILE          its private key
-  --trust FILE        the certificates of the authorities that are trusted
-  --crl FILE          their revocation lists
-  --policy FILE       the rules of who may do what on the node; with certificates and no policy, everything is denied
-  --resource NAME=AMOUNT  a resource that calls can hold while they run, such as gpu=2; repeat for more
-  --setting NAME=VALUE  what a NodeSetup in JARS asks for; repeat for more
-  --coordination KEY=VALUE  a setting of coordination, such as algorithm=raft; repeat for more
-  --key-passphrase-file FILE  a file with the passphrase of the key, if it has one
-  --insecure          allow plaintext beyond this machine: anyone who reaches the port can run anything
-
-`ls` lists the nodes of a running cluster. `drain` makes a node finish or hand over its calls, and leave. `cordon`
-keeps new calls away from a node, and `uncordon` ends this. `label` and `taint` change its labels and taints.
-./hypha node COMMAND --help shows the options.
-END
-}
-
-usage_ca() {
-    cat <<'END'
-Usage: ./hypha ca COMMAND [OPTIONS]
-
-Manages a certificate authority for one cluster, in a folder (--dir, default ./hypha-ca).
-
-  init            make the authority: --cluster NAME (default hypha), --encrypt, --parent DIR for an intermediate one
-  issue NAME      make a key and a certificate for a node, or with --client for a client, in a folder NAME
-  csr NAME        make a key on this machine, and a request for its certificate to take to the authority
-  sign CSR NAME   issue a certificate for a request; the key stays on its machine
-  revoke NAME     revoke certificates
-  crl             issue a new revocation list, which is valid for a week
-  show            show the authority and the certificates that it issued
-  token NAME      make a token with which a new node can fetch its certificate, once
-  serve           serve nodes that join by a token, and members that renew their certificates
-
-./hypha ca COMMAND --help shows the options.
-
-  ./hypha ca init && ./hypha ca issue worker-1 && ./hypha cert status worker-1
-END
-}
-
-usage_cert() {
-    cat <<'END'
-Usage: ./hypha cert COMMAND [OPTIONS]
-
-Manages a node's or a client's own certificate.
-
-  status [FILES]  show whom it names, whether it is valid, and for how long; exit with 1 if one has ended or ends soon
-  join            make a key on this machine and fetch its certificate with a token
-  renew           replace key and certificate by new ones, while the old certificate is still valid
-
-./hypha cert COMMAND --help shows the options.
-END
-}
-
-usage_policy() {
-    cat <<'END'
-Usage: ./hypha policy COMMAND [OPTIONS]
-
-Writes, checks and tests policies, which say who may do what on the nodes of a cluster. docs/security.md explains them.
-
-  starter         print a first policy, with comments on what it allows: --cluster NAME (default hypha)
-  check FILE      list all errors in a policy
-  test            print whether a policy would allow a call, and which rule decides: --policy FILE, --as IDENTITY,
-                  --function NAME; optional: --via IDENTITY, --node IDENTITY, --node-label KEY=VALUE, --permission
-
-./hypha policy COMMAND --help shows the options.
-
-  ./hypha policy starter > policy.yaml
-  ./hypha policy test --policy policy.yaml --as spiffe://hypha/client/web --function shop.Orders.total
-END
-}
-
-usage_job() {
-    cat <<'END'
-Usage: ./hypha job submit FILE --peer ENDPOINT [OPTIONS]
-       ./hypha job submit FILE --dry-run [-o json]
-       ./hypha job ls | workers --peer ENDPOINT
-       ./hypha job status | explain | logs | pause | resume | cancel JOB --peer ENDPOINT
-       ./hypha job savepoint JOB [NAME] [--delete] --peer ENDPOINT
-       ./hypha job master --store NAME --option KEY=VALUE --peer ENDPOINT
-
-Runs a graph or stream job on the nodes of a cluster, and shows its progress until it ends. FILE is YAML or JSON;
-docs/graph.md and docs/streams.md say what is in it, and samples/jobs has examples. --dry-run checks it and prints what
-the job would do, and which stored state of a stream fits. explain says why a job is slow or a window is open. A job
-continues without the command that submitted it: ls, status and logs show it. JOB is its id, or its name if it is unique.
-
-./hypha job submit --help shows the options.
-END
-}
-
-usage_plan() {
-    cat <<'END'
-Usage: ./hypha plan COMMAND --peer ENDPOINT [-o json] [OPTIONS]
-
-Rolls changes out to tenants in stages, and takes them back. docs/rollouts.md is the guide.
-
-  submit FILE     check a plan in YAML or JSON, and run it; --dry-run prints stages, locks and what would change
-  ls              list the plans
-  status PLAN     show each tenant's stage, and what it does or waits for
-  events PLAN     print its events; --follow waits for more
-  pause PLAN      pause after the current stage
-  resume PLAN     continue
-  cancel PLAN     end after the current stage, and keep the changes
-  retry PLAN      run the failed tasks again from their checkpoint, or --afresh
-  rollback PLAN   restore the previous configuration, the last wave and stage first
-  forget PLAN     delete a plan that has stopped
-
-PLAN is an id, or a name that is unique. Orders take --tenant NAME, and show progress unless --detach is given.
-./hypha plan COMMAND --help shows the options.
-END
-}
-
-usage_coordination() {
-    cat <<'END'
-Usage: ./hypha coordination COMMAND --peer ENDPOINT [-o json] [OPTIONS]
-
-Shows and manages the consensus groups of a cluster. docs/coordination.md explains them.
-
-  status          show leaders, members, lag, sizes of logs and digests; exit with 1 if something needs attention
-  check           compare the replicas now; one that differs from the majority reloads
-  retire NODE     move all groups away from a member, so that it can be switched off for good
-
-./hypha coordination COMMAND --help shows the options.
-END
-}
-
-usage_lock() {
-    cat <<'END'
-Usage: ./hypha lock ls --peer ENDPOINT [-o json] [OPTIONS]
-
-Lists the locks that are taken, with their tokens, their holders, and who waits for them.
-END
-}
-
-usage_register() {
-    cat <<'END'
-Usage: ./hypha register COMMAND --peer ENDPOINT [-o json] [OPTIONS]
-
-Reads, writes and watches the registers of a cluster. Values are JSON.
-
-  get SPACE/KEY         print a value
-  put SPACE/KEY VALUE   write one; with --if-revision N only if it has not changed
-  delete SPACE/KEY      delete one
-  ls SPACE[/PREFIX]     list keys, revisions and values
-  watch SPACE[/PREFIX]  print the values, and then each change
-
-./hypha register COMMAND --help shows the options.
-END
-}
-
-usage_topic() {
-    cat <<'END'
-Usage: ./hypha topic tail TOPIC --peer ENDPOINT [--count N] [-o json] [OPTIONS]
-
-Prints each new event of a topic, until Ctrl-C. It takes no event away from the subscribers.
 END
 }
 
@@ -317,39 +142,6 @@ if one fails. The build runs short forms of them. All together take about an hou
                   streams with Kafka and PostgreSQL
   upgrade         Raft and a stream on nodes of each release, which are drained or killed and replaced by today's
   spring          a Spring Boot project outside the checkout: SIGTERM, tests, and the order of processors
-END
-}
-
-usage_task() {
-    cat <<'END'
-Usage: ./hypha task COMMAND --peer ENDPOINT [OPTIONS]
-
-Shows and cancels the tasks that run or wait on the nodes of a cluster. docs/operations.md has examples.
-
-  ls              list them, the oldest first: --function TEXT, --name TEXT, --state STATE, --node NODE, --limit COUNT
-  describe TASK   show the details of a task: deadline, priority, parent, children, checkpoints, on whose behalf it runs
-  explain TASK    show why a task is where it is: what it waits for, and which nodes its placement admits
-  stack TASK      show the current stack of its thread
-  logs TASK       show its last log lines, also after it has ended
-  cancel TASK     ask a task to stop, even if someone else has spawned it
-
-All commands print a table, or JSON with -o json. ./hypha task COMMAND --help shows the options.
-END
-}
-
-usage_fn() {
-    cat <<'END'
-Usage: ./hypha fn ls --peer ENDPOINT [OPTIONS]
-
-Lists the functions of a cluster's nodes: which nodes have each, and how many of its calls run and wait. -o json prints JSON.
-END
-}
-
-usage_top() {
-    cat <<'END'
-Usage: ./hypha top --peer ENDPOINT [--every DURATION] [--once] [-o json] [OPTIONS]
-
-Shows how busy the nodes and functions of a cluster are, and refreshes until Ctrl-C. With --once it prints them once.
 END
 }
 

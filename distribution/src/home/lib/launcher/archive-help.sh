@@ -49,11 +49,7 @@ print_help_if_prepared() {
     esac
     if [[ -f "$HELP_PAGES/$page" ]]; then
         cat "$HELP_PAGES/$page"
-        case "$page" in
-            node | console | job.submit | plan.submit)
-                printf '\n%s\n' 'More jars than those in the folder functions:' \
-                    "      --class-path JARS   Separated as in a Java class path. They precede Hypha's own." ;;
-        esac
+        class_path_help "$page"
         exit
     elif is_command "$page"; then
         "usage_$page" | sed 's|\./hypha |hypha |g'

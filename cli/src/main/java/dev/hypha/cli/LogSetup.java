@@ -14,6 +14,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cluster.CommandLog;
 import dev.hypha.cluster.LogFormat;
 import dev.hypha.core.internal.logback.TaskLogAppender;
@@ -26,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /// A `logback.xml` on the class path of a node, or `-Dlogback.configurationFile=...`, overrides this setup.
 @ConfiguratorRank(ConfiguratorRank.FALLBACK + 1)
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    private static final String CONSOLE = "hypha";
     /// Function and task exist only while a call runs, and not every call has a name. A rollout has only a task.
     private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} - %msg"
             + "%replace( [%replace(%X{function} %X{task} %X{call} %X{caller_context}){'^ +| +$|(?<= ) ', ''}]){'^ \\[\\]$', ''}%n";
@@ -46,7 +46,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         public String line(String text, boolean trouble) {
             return used == LogFormat.JSON
                             && LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-                            && isOurs(context)
+                            && DefaultLog.isUsedBy(context)
                     ? object(context, text, trouble ? Level.WARN : Level.INFO)
                     : text;
         }
@@ -72,21 +72,9 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     /// Changes the log format, unless another setup configured the log.
     static void use(LogFormat format) {
         ILoggerFactory factory = LoggerFactory.getILoggerFactory();
-        if (factory instanceof LoggerContext context && isOurs(context)) {
+        if (factory instanceof LoggerContext context && DefaultLog.isUsedBy(context)) {
             use(context, format, Level.INFO);
         }
-    }
-
-    /// Logs only errors from now on, because the command prints its own messages.
-    static void quiet() {
-        ILoggerFactory factory = LoggerFactory.getILoggerFactory();
-        if (factory instanceof LoggerContext context && isOurs(context)) {
-            context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
-        }
-    }
-
-    private static boolean isOurs(LoggerContext context) {
-        return context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(CONSOLE) != null;
     }
 
     private static void use(LoggerContext context, LogFormat format, Level level) {
@@ -98,7 +86,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         encoder.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(context);
-        console.setName(CONSOLE);
+        console.setName(DefaultLog.APPENDER);
         console.setTarget("System.err");
         console.setEncoder(encoder);
         console.start();

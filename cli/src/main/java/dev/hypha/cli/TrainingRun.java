@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import dev.hypha.cli.internal.support.Surroundings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

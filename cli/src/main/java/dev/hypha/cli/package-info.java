@@ -1,5 +1,5 @@
-/// The commands for operators of clusters: `hypha ca`, `cert`, `policy`, `node`, `task`, `fn`, `top` and `job`.
-/// Start at [Main].
+/// The programs that the launchers start: [Main] for the commands of `hypha`, and those that prepare its help, class
+/// path and cache. Each group of commands has a package below `internal`.
 @NullMarked
 package dev.hypha.cli;
 

@@ -3,6 +3,7 @@ package dev.hypha.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.NodeInfo;
+import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
@@ -22,28 +23,28 @@ import java.util.concurrent.locks.LockSupport;
 
 /// A cluster with certificates and a policy, both made by the commands themselves, and a terminal to look into
 /// it.
-final class LiveCluster implements AutoCloseable {
+public final class LiveCluster implements AutoCloseable {
     private final Path folder;
     private final List<ClusterRuntime> nodes = new ArrayList<>();
     private final List<RuntimeListener> listeners = new ArrayList<>();
 
     /// What a command printed and ended with.
-    record Said(int code, String out, String err) {}
+    public record Said(int code, String out, String err) {}
 
-    LiveCluster(Path folder, String policy) throws IOException {
+    public LiveCluster(Path folder, String policy) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("policy.yaml"), policy);
         succeed("ca", "init", "--cluster", "shop");
     }
 
     /// Gives the nodes that start from now on a listener.
-    LiveCluster listening(RuntimeListener listener) {
+    public LiveCluster listening(RuntimeListener listener) {
         listeners.add(listener);
         return this;
     }
 
     /// Starts a node that knows those before it.
-    ClusterRuntime node(String name, String... more) throws IOException {
+    public ClusterRuntime node(String name, String... more) throws IOException {
         succeed("ca", "issue", name, "--ip", "127.0.0.1");
         List<String> lines = new ArrayList<>(List.of(
                 "listen: tcp://127.0.0.1:0",
@@ -65,7 +66,7 @@ final class LiveCluster implements AutoCloseable {
     }
 
     /// A client that only spawns, with a certificate.
-    ClusterRuntime client(String name) throws IOException {
+    public ClusterRuntime client(String name) throws IOException {
         issueClient(name);
         Path file = Files.write(
                 folder.resolve(name + ".yaml"),
@@ -83,12 +84,12 @@ final class LiveCluster implements AutoCloseable {
         return client;
     }
 
-    void issueClient(String name) {
+    public void issueClient(String name) {
         succeed("ca", "issue", name, "--client");
     }
 
     /// Waits until all nodes are connected with all.
-    void awaitMet() {
+    public void awaitMet() {
         while (nodes.stream()
                 .anyMatch(node -> node.nodes().stream()
                                 .filter(other -> other.state() == NodeInfo.State.ACTIVE && other.runsCalls())
@@ -99,26 +100,26 @@ final class LiveCluster implements AutoCloseable {
     }
 
     /// Where the certificate of a member is.
-    Path folder(String member) {
+    public Path folder(String member) {
         return folder.resolve(member);
     }
 
     /// Where the first node listens.
-    String peer() {
+    public String peer() {
         return endpoint(nodes.getFirst());
     }
 
-    static String endpoint(ClusterRuntime node) {
+    public static String endpoint(ClusterRuntime node) {
         return node.endpoint().orElseThrow().toString();
     }
 
     /// Runs a command with the certificate of a client.
-    Said as(String client, String... command) {
+    public Said as(String client, String... command) {
         return run(words(client, command));
     }
 
     /// A command with the certificate of a client.
-    String[] words(String client, String... command) {
+    public String[] words(String client, String... command) {
         List<String> words = new ArrayList<>(List.of(command));
         words.addAll(List.of("--peer", endpoint(nodes.getFirst())));
         for (String file : List.of("certificate=cert.pem", "key=key.pem", "trust=ca.pem")) {
@@ -130,12 +131,12 @@ final class LiveCluster implements AutoCloseable {
     }
 
     /// Runs a command.
-    Said run(String... words) {
+    public Said run(String... words) {
         return run(Map.of(), words);
     }
 
     /// Runs a command with environment variables.
-    Said run(Map<String, String> environment, String... words) {
+    public Said run(Map<String, String> environment, String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Surroundings surroundings = new Surroundings(

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.cli.internal.support.Prompt;
+import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.security.authority.CaDirectory;
 import dev.hypha.security.authority.CaServer;
 import dev.hypha.security.join.MemberCredentials;

@@ -3,6 +3,7 @@ package dev.hypha.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.cli.internal.support.Surroundings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;

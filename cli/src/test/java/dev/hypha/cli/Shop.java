@@ -10,14 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /// Functions whose calls stay where they are until a test lets them go on: nodes of tests are in one JVM.
-final class Shop {
+public final class Shop {
     private static final Map<String, CountDownLatch> GATES = new ConcurrentHashMap<>();
 
     private Shop() {}
 
     /// Waits for [#open], as a call that is busy would.
     @DistributedFunction(idempotent = true)
-    static String order(String gate, String cardNumber) throws InterruptedException {
+    public static String order(String gate, String cardNumber) throws InterruptedException {
         TaskContext.current().report(new Progress(3, 7, "packing"));
         gate(gate).await();
         return cardNumber;
@@ -25,13 +25,13 @@ final class Shop {
 
     /// Another function of the same name, which nobody calls.
     @DistributedFunction
-    static String order(String cardNumber) {
+    public static String order(String cardNumber) {
         return cardNumber;
     }
 
     /// Waits for a call of its own on another node.
     @DistributedFunction
-    static String deliver(String gate, String node) throws InterruptedException {
+    public static String deliver(String gate, String node) throws InterruptedException {
         return TaskContext.current()
                 .runtime()
                 .spawn(ShopCalls.order(gate, "4000-1234").on(Placement.onNode(new NodeId(node))))
@@ -40,13 +40,13 @@ final class Shop {
 
     /// Keeps a checkpoint, then waits.
     @DistributedFunction(idempotent = true, checkpoint = String.class)
-    static void count(String gate) throws InterruptedException {
+    public static void count(String gate) throws InterruptedException {
         TaskContext.current().checkpoint("half way");
         gate(gate).await();
     }
 
     /// Lets the calls of a gate go on, and those that come.
-    static void open(String gate) {
+    public static void open(String gate) {
         gate(gate).countDown();
     }
 

@@ -203,6 +203,32 @@ class StartScriptTest {
         assertEquals("", completed("nonsense --"));
     }
 
+    @Test
+    void aNewGroupHasHelpBeforeTheFirstBuildAndIsStarted() throws IOException, InterruptedException {
+        Files.writeString(
+                project.resolve("launcher/commands.sh"), HelpPages.script(TestCommands.groupsWith(new StockGroup())));
+
+        assertTrue(shell("./hypha --help").contains("  stock         Counts the shop's $HOME `articles`.\n"));
+        assertTrue(shell("./hypha stock --help").contains("Counts one article."));
+        assertEquals("stock", completed("st"));
+        assertEquals("--class-path --cluster", completed("node --cl"));
+        assertFalse(Files.exists(project.resolve("target")));
+
+        String said = shell("./hypha stock count nails");
+        assertTrue(said.endsWith("dev.hypha.cli.Main stock count nails\n"), said);
+        assertFalse(said.contains("TieredStopAtLevel"), said);
+    }
+
+    @Test
+    void onlyCommandsThatEndSoonGetALeanJvm() throws IOException, InterruptedException {
+        for (String command : List.of("node ls", "ca show", "console token x", "top")) {
+            assertTrue(shell("./hypha " + command).contains("TieredStopAtLevel"), command);
+        }
+        for (String command : List.of("node", "node @file", "console --peer x", "ca serve", "plan events x")) {
+            assertFalse(shell("./hypha " + command).contains("TieredStopAtLevel"), command);
+        }
+    }
+
     private void buildWithHelp() throws IOException, InterruptedException {
         hypha("");
         awaitCache();

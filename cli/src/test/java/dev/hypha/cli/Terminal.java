@@ -2,6 +2,7 @@ package dev.hypha.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.cli.internal.support.Surroundings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -13,17 +14,17 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /// Commands as they are typed in a folder. Words that begin with `@` are paths in it.
-final class Terminal {
+public final class Terminal {
     private final Path folder;
 
-    Terminal(Path folder) {
+    public Terminal(Path folder) {
         this.folder = folder;
     }
 
     /// Runs a command that must succeed.
     ///
     /// @return what it printed
-    String succeed(String line) {
+    public String succeed(String line) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         assertEquals(0, run(line, out, err), () -> line + " said: " + out + err);
@@ -33,7 +34,7 @@ final class Terminal {
     /// Runs a command.
     ///
     /// @return its exit code
-    int run(String line, StringWriter out, StringWriter err) {
+    public int run(String line, StringWriter out, StringWriter err) {
         String[] words = line.replace("@", folder + "/").split(" ", -1);
         Surroundings surroundings =
                 new Surroundings(InstantSource.system(), new SecureRandom(), _ -> Optional.empty(), folder, Map.of());
@@ -47,7 +48,7 @@ final class Terminal {
     ///
     /// @param thread runs it
     /// @param address what it says to listen at, as `host:port`
-    record Server(Thread thread, String address) implements AutoCloseable {
+    public record Server(Thread thread, String address) implements AutoCloseable {
         @Override
         public void close() {
             thread.interrupt();
@@ -58,12 +59,12 @@ final class Terminal {
     }
 
     /// Runs `ca serve` at a free port.
-    Server serve(String arguments) {
+    public Server serve(String arguments) {
         return start("ca serve --listen 127.0.0.1:0 " + arguments, "fingerprint");
     }
 
     /// Runs a server whose first line ends with its address, and waits until it has printed a text.
-    Server start(String line, String ready) {
+    public Server start(String line, String ready) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Thread thread = Thread.ofPlatform().daemon().start(() -> run(line, out, err));

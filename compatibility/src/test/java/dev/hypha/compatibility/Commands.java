@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// The commands of `hypha`, of any version.
@@ -14,10 +15,13 @@ final class Commands {
     private Commands() {}
 
     static CommandLine of(ClassLoader loader) throws ReflectiveOperationException {
-        Class<?> surroundings = loader.loadClass("dev.hypha.cli.Surroundings");
-        Method here = surroundings.getDeclaredMethod("ofThisProcess");
+        Method commandLine = Stream.of(loader.loadClass("dev.hypha.cli.Main").getDeclaredMethods())
+                .filter(method -> method.getName().equals("commandLine") && method.getParameterCount() == 1)
+                .findAny()
+                .orElseThrow();
+        // The package of its parameter differs between versions.
+        Method here = commandLine.getParameterTypes()[0].getDeclaredMethod("ofThisProcess");
         here.setAccessible(true);
-        Method commandLine = loader.loadClass("dev.hypha.cli.Main").getDeclaredMethod("commandLine", surroundings);
         commandLine.setAccessible(true);
         return (CommandLine) commandLine.invoke(null, here.invoke(null));
     }

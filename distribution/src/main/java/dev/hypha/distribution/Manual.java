@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Manual {
     static final String NOTE = "> Commands that begin with `./hypha` or `./mvnw` need a checkout of Hypha's sources.";
 
-    private static final Pattern COMMANDS = Pattern.compile("readonly COMMANDS='([a-z ]+)'");
+    private static final Pattern COMMANDS = Pattern.compile("readonly \\w*COMMANDS=['\"](.+)['\"]");
     private static final Pattern CHECKOUT = Pattern.compile("(?<![\\w.])\\./(hypha|mvnw)(?![-\\w/.])");
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]+)]\\(([^)#:\\s]+)(#[^)]*)?\\)");
 
@@ -25,12 +25,18 @@ final class Manual {
     Manual(Path checkout, Path home) throws IOException {
         this.checkout = checkout;
         this.home = home;
-        Matcher commands = COMMANDS.matcher(Files.readString(home.resolve("bin/hypha")));
+        String commands = commands(home.resolve("bin/hypha"))
+                .replace("$MAIN_COMMANDS", commands(home.resolve("lib/launcher/commands.sh")));
+        command =
+                Pattern.compile("(?<![\\w.])\\./hypha(?=\\s+(" + commands.replace(' ', '|') + "|--help|--version)\\b)");
+    }
+
+    private static String commands(Path script) throws IOException {
+        Matcher commands = COMMANDS.matcher(Files.readString(script));
         if (!commands.find()) {
-            throw new IllegalStateException("bin/hypha has no line that matches " + COMMANDS);
+            throw new IllegalStateException(script + " has no line that matches " + COMMANDS);
         }
-        command = Pattern.compile(
-                "(?<![\\w.])\\./hypha(?=\\s+(" + commands.group(1).replace(' ', '|') + "|--help|--version)\\b)");
+        return commands.group(1);
     }
 
     void adapt() throws IOException {

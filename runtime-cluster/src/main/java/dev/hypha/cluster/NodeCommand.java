@@ -35,13 +35,14 @@ import picocli.CommandLine.Spec;
         description = "Runs a worker for the functions on its class path.",
         footer = {
             "",
-            "A jar on its class path can bind the objects that functions are methods of, and set labels, by a",
-            "dev.hypha.spi.NodeSetup that it lists in META-INF/services; docs/configuration.md shows one.",
+            "A jar on its class path can bind the objects that functions are methods of, and",
+            "set labels, by a dev.hypha.spi.NodeSetup that it lists in META-INF/services;",
+            "docs/configuration.md shows one.",
             "",
             "Flags override environment variables (HYPHA_LISTEN and so on), which override the file.",
             "SIGTERM and SIGINT drain the node: it refuses new calls and completes those that it has.",
-            "Exit code 0: drained, nothing lost; 1: the node could not start; 2: wrong usage; 3: drained, calls lost;",
-            "4: the node could not go on, for example without memory."
+            "Exit code 0: drained, nothing lost; 1: the node could not start; 2: wrong usage; 3: drained, calls lost;"
+                    + " 4: the node could not go on, for example without memory."
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final int DRAINED = 0;

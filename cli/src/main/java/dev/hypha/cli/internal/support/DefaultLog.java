@@ -1,0 +1,26 @@
+package dev.hypha.cli.internal.support;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import org.slf4j.LoggerFactory;
+
+/// The log that `LogSetup` sets up if the user has not configured one.
+public final class DefaultLog {
+    /// The name of its appender.
+    public static final String APPENDER = "hypha";
+
+    private DefaultLog() {}
+
+    /// Whether this log is in use, and not one of the user.
+    public static boolean isUsedBy(LoggerContext context) {
+        return context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER) != null;
+    }
+
+    /// Logs only errors from now on, because the command prints its own messages.
+    public static void quiet() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context && isUsedBy(context)) {
+            context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+        }
+    }
+}

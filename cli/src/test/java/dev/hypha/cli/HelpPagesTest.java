@@ -1,0 +1,39 @@
+package dev.hypha.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.hypha.cli.internal.support.CommandGroup;
+import dev.hypha.cli.internal.support.Surroundings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class HelpPagesTest {
+    @Test
+    void theLaunchersKnowTheCurrentCommands() throws IOException {
+        String current = HelpPages.script(Main.GROUPS);
+        Files.writeString(Path.of("target/commands.sh"), current);
+
+        assertEquals(
+                -1,
+                Files.mismatch(Path.of("target/commands.sh"), Path.of("../launcher/commands.sh")),
+                "the commands or their help have changed; run: cp cli/target/commands.sh launcher");
+    }
+
+    @Test
+    void whatRunsLongIsACommand() {
+        CommandLine all = Main.commandLine(Surroundings.ofThisProcess());
+        for (CommandGroup group : Main.GROUPS) {
+            for (String words : group.longRunning()) {
+                CommandLine command = all;
+                for (String word : words.split(" ", -1)) {
+                    command = command.getSubcommands().get(word);
+                    assertNotNull(command, words);
+                }
+            }
+        }
+    }
+}
