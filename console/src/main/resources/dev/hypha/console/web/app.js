@@ -68,7 +68,7 @@ function Frame({ session, at }) {
   return html`
     <header>
       <span class="brand"><img src="icon.svg" alt="" width="24" height="24" /> Hypha <span class="muted">${session.cluster}</span></span>
-      <${Navigation} pages=${pages} current=${page} place=${at.place} />
+      <${Navigation} key=${at.place} pages=${pages} current=${page} />
       <span class="tools">
         <button onClick=${() => setPaused(!paused)}>${paused ? "Resume updates" : "Freeze"}</button>
         <button onClick=${switchTheme}>Light / dark</button>
@@ -80,9 +80,8 @@ function Frame({ session, at }) {
 }
 
 /** The links to all screens, in groups. In a narrow window they are behind a button. */
-function Navigation({ pages, current, place }) {
+function Navigation({ pages, current }) {
   const [open, setOpen] = useState(false);
-  useEffect(() => setOpen(false), [place]);
   const links = (group) => pages.map((it, i) => it.group === group && html`
     <a href="#/${it.name}" aria-current=${it === current ? "page" : null} title=${i < 9 ? `Key ${i + 1}` : null}
       onClick=${() => setOpen(false)}>${it.title}</a>`);
