@@ -16,6 +16,8 @@ public final class CommandTree {
     private final Map<String, Function<List<String>, Object>> commands = new LinkedHashMap<>();
     private final Map<String, String> aliases = new HashMap<>();
 
+    /// Creates a tree without commands.
+    ///
     /// @param words what follows the name of the parent; if there are none, everything is built
     public CommandTree(List<String> words) {
         this.words = words;

@@ -11,6 +11,8 @@ public final class ListenAddress {
 
     private ListenAddress() {}
 
+    /// Reads `HOST:PORT`.
+    ///
     /// @param command reports a wrong text
     /// @param usualPort for the example in that report
     public static InetSocketAddress parse(String text, Subcommand command, int usualPort) {
