@@ -1,6 +1,5 @@
 package dev.hypha.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
@@ -9,8 +8,7 @@ import dev.hypha.Placement;
 import dev.hypha.Progress;
 import dev.hypha.Taint;
 import dev.hypha.local.LocalRuntime;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,19 +82,10 @@ class LogContextThreadsTest {
 
     @Test
     void nothingIsLeftBehind() throws Exception {
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dslf4j.provider=" + ThreadContexts.Provider.class.getName(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, program.waitFor(), said);
+        String said = JvmCommand.of(Program.class)
+                .options("-Dslf4j.provider=" + ThreadContexts.Provider.class.getName())
+                .start()
+                .endsWith(0);
         assertTrue(
                 said.contains("moved Success[value={function=dev.hypha.cli.Talk.travel, node=two, task=ID} then "
                         + "{function=dev.hypha.cli.Talk.travel, node=front, task=ID}]"),
@@ -106,6 +95,6 @@ class LogContextThreadsTest {
                 List.of("threw Failed", "inline Success", "late Failed", "cancelled Failed", "evicted Failed")) {
             assertTrue(said.contains(kind), said);
         }
-        assertTrue(said.endsWith("clean, and these were never named: []" + System.lineSeparator()), said);
+        assertTrue(said.endsWith("clean, and these were never named: []"), said);
     }
 }

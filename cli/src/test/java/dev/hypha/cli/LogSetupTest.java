@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hypha.Call;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,20 +36,10 @@ class LogSetupTest {
         Path file = Files.writeString(
                 folder.resolve("node.yaml"), "listen: tcp://127.0.0.1:0\ninsecure: true\nnode: n1\n" + configuration);
         Path log = folder.resolve("log");
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-XX:TieredStopAtLevel=1"));
-        words.addAll(List.of(options));
-        words.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.hypha.cli.Main",
-                "node",
-                "--config",
-                file.toString()));
-        ProcessBuilder command = new ProcessBuilder(words).redirectError(log.toFile());
+        ProcessBuilder command = JvmCommand.of(Main.class, "node", "--config", file.toString())
+                .options(options)
+                .builder()
+                .redirectError(log.toFile());
         command.environment().putAll(environment);
         Process node = command.start();
         try (BufferedReader out = node.inputReader(StandardCharsets.UTF_8)) {

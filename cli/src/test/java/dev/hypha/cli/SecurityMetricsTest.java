@@ -10,6 +10,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.observability.prometheus.PrometheusListener;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,18 +72,14 @@ class SecurityMetricsTest {
 
             JoinHandle<String> order =
                     client.spawn(ShopCalls.order("revoked", "4000-1234").on(Placement.onNode(new NodeId("a"))));
-            while (sum(metrics, "hypha_task_active", "hypha_node_name=\"a\"") == 0) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> sum(metrics, "hypha_task_active", "hypha_node_name=\"a\"") != 0);
             String refused = "hypha_security_connections_refused_total";
             assertEquals(0, sum(metrics, refused, "error_type"));
             assertEquals(0, cluster.run("ca", "revoke", "web", "--client").code());
             assertTrue(
                     order.outcome() instanceof Outcome.Failed<String>(var _, Failure.Lost _),
                     () -> "it ended as " + order);
-            while (sum(metrics, refused, "error_type=\"HYP-SEC-012\"") == 0) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> sum(metrics, refused, "error_type=\"HYP-SEC-012\"") != 0);
             Shop.open("revoked");
         }
     }

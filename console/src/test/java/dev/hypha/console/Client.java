@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,12 +71,7 @@ record Client(HttpClient http, URI address, List<String> headers) {
     }
 
     Answer await(String path, Predicate<Answer> condition) throws Exception {
-        Answer answer = get(path);
-        while (!condition.test(answer)) {
-            LockSupport.parkNanos(20_000_000);
-            answer = get(path);
-        }
-        return answer;
+        return Await.value(() -> get(path), condition);
     }
 
     Answer send(String method, String path, byte[] body) throws Exception {

@@ -13,6 +13,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Await;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
@@ -74,9 +75,7 @@ class RuntimeTracesTest {
 
     /// All spans: those of executions may end a moment after their calls.
     private List<SpanData> spans(int count) throws InterruptedException {
-        while (exporter.getFinishedSpanItems().size() < count) {
-            Thread.sleep(1);
-        }
+        Await.until(() -> exporter.getFinishedSpanItems().size() >= count);
         assertEquals(count, exporter.getFinishedSpanItems().size(), exporter.getFinishedSpanItems()::toString);
         return exporter.getFinishedSpanItems();
     }

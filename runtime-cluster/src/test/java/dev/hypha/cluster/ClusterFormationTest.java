@@ -19,6 +19,7 @@ import dev.hypha.core.NodeOptions;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.testkit.internal.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,14 +61,6 @@ final class ClusterFormationTest {
         return runtime;
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, "not in time: " + what);
-            Thread.sleep(5);
-        }
-    }
-
     private static boolean sees(ClusterRuntime observer, String node, State state) {
         return observer.view().node(new NodeId(node)).map(ClusterNode::state).stream()
                 .anyMatch(state::equals);
@@ -86,15 +78,15 @@ final class ClusterFormationTest {
         ClusterRuntime third = node("c", second);
         for (ClusterRuntime each : runtimes) {
             for (String name : List.of("a", "b", "c")) {
-                await(each.self().id() + " sees " + name, () -> sees(each, name, State.ACTIVE));
+                Await.until(each.self().id() + " sees " + name, () -> sees(each, name, State.ACTIVE));
             }
         }
-        await("the third is connected to the first", () -> connected(third, "a"));
+        Await.until("the third is connected to the first", () -> connected(third, "a"));
         assertEquals(
                 5,
                 third.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("a"))))
                         .join());
-        await("the first is connected to the third", () -> connected(first, "c"));
+        Await.until("the first is connected to the third", () -> connected(first, "c"));
         assertEquals(
                 5,
                 first.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("c"))))
@@ -105,7 +97,7 @@ final class ClusterFormationTest {
     @Test
     void aNodeAloneIsACluster() throws InterruptedException {
         ClusterRuntime alone = node("alone");
-        await("it takes part", () -> sees(alone, "alone", State.ACTIVE));
+        Await.until("it takes part", () -> sees(alone, "alone", State.ACTIVE));
     }
 
     @Test
@@ -119,12 +111,12 @@ final class ClusterFormationTest {
                         .client()
                         .membership(TIMES),
                 first);
-        await("the client is connected to b", () -> connected(client, "b"));
+        Await.until("the client is connected to b", () -> connected(client, "b"));
         assertEquals(
                 5,
                 client.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("b"))))
                         .join());
-        await("the workers see the client", () -> sees(first, "client", State.ACTIVE));
+        Await.until("the workers see the client", () -> sees(first, "client", State.ACTIVE));
     }
 
     @Test
@@ -134,17 +126,17 @@ final class ClusterFormationTest {
         ClusterRuntime third = node("c", first);
         List<ClusterEvent> events = new CopyOnWriteArrayList<>();
         Runnable unwatch = first.watch((ClusterView _, List<ClusterEvent> some) -> events.addAll(some));
-        await("all are there", () -> sees(first, "c", State.ACTIVE) && sees(second, "c", State.ACTIVE));
+        Await.until("all are there", () -> sees(first, "c", State.ACTIVE) && sees(second, "c", State.ACTIVE));
 
         third.kill();
-        await("a sees c dead", () -> sees(first, "c", State.DEAD));
-        await("b sees c dead", () -> sees(second, "c", State.DEAD));
+        Await.until("a sees c dead", () -> sees(first, "c", State.DEAD));
+        Await.until("b sees c dead", () -> sees(second, "c", State.DEAD));
 
         node("c", first);
-        await("a sees c again", () -> sees(first, "c", State.ACTIVE));
-        await("b sees c again", () -> sees(second, "c", State.ACTIVE));
-        await("b is connected to c", () -> connected(second, "c"));
-        await(
+        Await.until("a sees c again", () -> sees(first, "c", State.ACTIVE));
+        Await.until("b sees c again", () -> sees(second, "c", State.ACTIVE));
+        Await.until("b is connected to c", () -> connected(second, "c"));
+        Await.until(
                 "events told so",
                 () -> events.stream()
                         .anyMatch(event -> event instanceof ClusterEvent.Restarted restarted
@@ -163,15 +155,15 @@ final class ClusterFormationTest {
                         .options(NodeOptions.DEFAULT.withConcurrency(2))
                         .membership(TIMES),
                 first);
-        await("a sees b", () -> sees(first, "b", State.ACTIVE));
+        Await.until("a sees b", () -> sees(first, "b", State.ACTIVE));
         NodeFacts idle = facts(first, "b");
         assertEquals(2, idle.capacity().get("slots"));
         assertTrue(idle.version().matches("\\d+\\.\\d+.*"), idle.version());
         assertEquals(0, idle.loadPerMille());
         second.spawn(TasksCalls.holdAt(directory.toString()).on(Placement.onNode(new NodeId("b"))));
-        await("a knows that b is half busy", () -> facts(first, "b").loadPerMille() == 500);
+        Await.until("a knows that b is half busy", () -> facts(first, "b").loadPerMille() == 500);
         Tasks.open(directory);
-        await("a knows that b is idle", () -> facts(first, "b").loadPerMille() == 0);
+        Await.until("a knows that b is idle", () -> facts(first, "b").loadPerMille() == 0);
     }
 
     private static NodeFacts facts(ClusterRuntime observer, String node) {
@@ -182,24 +174,24 @@ final class ClusterFormationTest {
     void whoDrainsSaysGoodbye() throws InterruptedException {
         ClusterRuntime first = node("a");
         ClusterRuntime second = node("b", first);
-        await("a sees b", () -> sees(first, "b", State.ACTIVE));
+        Await.until("a sees b", () -> sees(first, "b", State.ACTIVE));
         DrainReport report = second.drain(Duration.ofSeconds(10));
         assertTrue(report.clean());
-        await("a sees b gone", () -> sees(first, "b", State.LEFT));
+        Await.until("a sees b gone", () -> sees(first, "b", State.LEFT));
     }
 
     @Test
     void aNodeCanBeDrainedFromElsewhere() throws InterruptedException {
         ClusterRuntime first = node("a");
         ClusterRuntime second = node("b", first);
-        await("a is connected to b", () -> connected(first, "b"));
+        Await.until("a is connected to b", () -> connected(first, "b"));
         DrainReport report = first.spawn(
                         OperationsCalls.drain(Duration.ofSeconds(10)).on(Placement.onNode(new NodeId("b"))))
                 .join();
         assertEquals(new NodeId("b"), report.node());
         assertTrue(report.clean(), report::summary);
         assertEquals(report, second.left().toCompletableFuture().join());
-        await("a sees b gone", () -> sees(first, "b", State.LEFT));
+        Await.until("a sees b gone", () -> sees(first, "b", State.LEFT));
     }
 
     @Test
@@ -207,16 +199,16 @@ final class ClusterFormationTest {
         ClusterRuntime first = sized("a");
         ClusterRuntime second = sized("b", first);
         ClusterRuntime third = sized("c", first);
-        await("a goes on", () -> sees(first, "a", State.ACTIVE) && sees(first, "c", State.ACTIVE));
+        Await.until("a goes on", () -> sees(first, "a", State.ACTIVE) && sees(first, "c", State.ACTIVE));
         second.kill();
         third.kill();
-        await("a is alone and fenced", () -> sees(first, "a", State.FENCED));
+        Await.until("a is alone and fenced", () -> sees(first, "a", State.FENCED));
         Outcome<Integer> refused = first.spawn(TasksCalls.add(2, 3)).outcome();
         Failure failure = assertInstanceOf(Outcome.Failed.class, refused).failure();
         assertInstanceOf(Failure.Fenced.class, failure);
 
         sized("b", first);
-        await("a has met another", () -> sees(first, "a", State.ACTIVE));
+        Await.until("a has met another", () -> sees(first, "a", State.ACTIVE));
         assertEquals(
                 5,
                 first.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("a"))))
@@ -260,17 +252,17 @@ final class ClusterFormationTest {
                         .resource("gpu", 2)
                         .membership(TIMES),
                 first);
-        await("a is connected to b", () -> connected(first, "b"));
+        Await.until("a is connected to b", () -> connected(first, "b"));
         assertEquals(
                 "b",
                 first.spawn(TasksCalls.where().on(Placement.ANY.requiring("gpu", 1)))
                         .join());
         second.taints(List.of(Taint.noSchedule("busy")));
-        await(
+        Await.until(
                 "a sees the taint",
                 () -> first.view().node(new NodeId("b")).stream()
                         .anyMatch(each -> each.facts().taints().contains(Taint.noSchedule("busy"))));
-        await(
+        Await.until(
                 "a places nothing there",
                 () -> first.nodes().stream()
                         .anyMatch(each ->
@@ -282,8 +274,8 @@ final class ClusterFormationTest {
     void anOperatorCanListTheNodes() throws InterruptedException {
         ClusterRuntime first = node("a");
         node("b", first);
-        await("a is connected to b", () -> connected(first, "b"));
-        await("b sees a", () -> sees(runtimes.getLast(), "a", State.ACTIVE));
+        Await.until("a is connected to b", () -> connected(first, "b"));
+        Await.until("b sees a", () -> sees(runtimes.getLast(), "a", State.ACTIVE));
         List<ClusterNode> nodes = first.spawn(OperationsCalls.nodes().on(Placement.onNode(new NodeId("b"))))
                 .join();
         assertEquals(

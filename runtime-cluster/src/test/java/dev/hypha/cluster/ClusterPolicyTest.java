@@ -24,6 +24,7 @@ import dev.hypha.security.policy.Policy;
 import dev.hypha.security.policy.PolicyAuthorizer.Mode;
 import dev.hypha.security.policy.PolicyException;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -34,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,10 +121,8 @@ class ClusterPolicyTest {
     }
 
     private static void awaitMet(ClusterRuntime from, ClusterRuntime to) {
-        while (from.nodes().stream()
-                .noneMatch(node -> node.id().equals(to.self().id()) && node.state() == NodeInfo.State.ACTIVE)) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until(() -> from.nodes().stream()
+                .anyMatch(node -> node.id().equals(to.self().id()) && node.state() == NodeInfo.State.ACTIVE));
     }
 
     private Path policy(String text) throws IOException {
@@ -158,9 +156,7 @@ class ClusterPolicyTest {
                 "spiffe://policy/client/web may not call " + TasksCalls.WHERE.name() + ", no rule allows it", reason);
 
         policy(WEB_ADDS.replace(ADD, TasksCalls.WHERE.name()));
-        while (web.spawn(TasksCalls.where()).outcome() instanceof Outcome.Failed<?>) {
-            Thread.sleep(20);
-        }
+        Await.until(() -> !(web.spawn(TasksCalls.where()).outcome() instanceof Outcome.Failed<?>));
         assertEquals("HYP-AUTH-001", denied(web, TasksCalls.add(2, 3)).code());
     }
 
@@ -221,13 +217,10 @@ class ClusterPolicyTest {
                 nodes:
                   spiffe://policy/node/second: {node.hypha.dev/tier: gold}
                 """);
-        while (web.explain(gold).chosen().isEmpty()) {
-            Thread.sleep(20);
-        }
+        Await.until(() -> !web.explain(gold).chosen().isEmpty());
         assertEquals(Optional.of(new NodeId("second")), web.explain(gold).chosen());
-        while (second.self().labels().isEmpty()) {
-            Thread.sleep(20); // the node detects the change of the file itself
-        }
+        // the node detects the change of the file itself
+        Await.until(() -> !second.self().labels().isEmpty());
         assertEquals(Map.of("node.hypha.dev/tier", "gold"), second.self().labels());
         assertEquals(Map.of(), first.self().labels());
     }

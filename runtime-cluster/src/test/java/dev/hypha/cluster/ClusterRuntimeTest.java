@@ -16,6 +16,7 @@ import dev.hypha.Placement;
 import dev.hypha.Taint;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.testkit.FreePorts;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportException;
 import java.io.IOException;
@@ -96,12 +97,10 @@ class ClusterRuntimeTest {
     }
 
     private static void awaitActive(ClusterRuntime runtime, int count) {
-        while (runtime.nodes().stream()
+        Await.until(() -> runtime.nodes().stream()
                         .filter(node -> node.state() == NodeInfo.State.ACTIVE)
                         .count()
-                < count) {
-            LockSupport.parkNanos(1_000_000);
-        }
+                >= count);
     }
 
     @Test
@@ -257,9 +256,7 @@ class ClusterRuntimeTest {
             assertEquals("one", Tasks.awaitArrival(directory));
             Thread draining = Thread.startVirtualThread(
                     () -> assertTrue(one.drain(Duration.ofSeconds(30)).clean()));
-            while (client.nodes().get(1).state() == NodeInfo.State.ACTIVE) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> client.nodes().get(1).state() != NodeInfo.State.ACTIVE);
             assertEquals("two", client.spawn(TasksCalls.where()).join());
             Tasks.open(directory);
             assertEquals("one", running.join());
@@ -287,9 +284,7 @@ class ClusterRuntimeTest {
             JoinHandle<String> running = client.spawn(TasksCalls.holdAt(directory.toString()));
             assertEquals("worker", Tasks.awaitArrival(directory));
             Thread closing = Thread.startVirtualThread(client::close);
-            while (client.self().state() == NodeInfo.State.ACTIVE) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> client.self().state() != NodeInfo.State.ACTIVE);
             Tasks.open(directory);
             assertEquals("worker", running.join());
             closing.join();

@@ -16,6 +16,7 @@ import dev.hypha.security.authority.CertificateSpec;
 import dev.hypha.security.authority.JoinDesk;
 import dev.hypha.security.pem.Pem;
 import dev.hypha.security.pem.PemFiles;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,9 +110,7 @@ class EnrolmentTest {
                                 .join());
                 // a certificate that is valid for a minute is due for renewal immediately, because it
                 // is dated back for wrong clocks
-                while (serial("worker").equals(first)) {
-                    LockSupport.parkNanos(10_000_000);
-                }
+                Await.until(() -> !serial("worker").equals(first));
                 assertEquals("worker", web.spawn(TasksCalls.where()).join());
             }
         }

@@ -11,11 +11,10 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
-import dev.hypha.testkit.Probe;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,10 +35,6 @@ class HarmfulFunctionsTest {
         return assertInstanceOf(Outcome.Failed.class, handle.outcome()).failure();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        Probe.create().await("change", condition);
-    }
-
     @Test
     void aWorkerGoesOnAfterItsMemoryHasRunOut() throws Exception {
         try (ChildJvm worker = worker().options("-Xmx48m").start();
@@ -48,7 +43,7 @@ class HarmfulFunctionsTest {
                         .listen("tcp://127.0.0.1:0")
                         .peers(worker.endpoint())
                         .start()) {
-            await(() ->
+            Await.until(() ->
                     other.explain(HarmfulCalls.fillHeap().on(WORKER)).chosen().isPresent());
             for (int i = 0; i < 3; i++) {
                 assertTrue(
@@ -56,7 +51,7 @@ class HarmfulFunctionsTest {
             }
             JoinHandle<Void> reporting =
                     other.spawn(HarmfulCalls.reportAndWait().on(WORKER));
-            await(() -> reporting.progress().done() == 1);
+            Await.until(() -> reporting.progress().done() == 1);
             reporting.cancel();
 
             while (other.spawn(HarmfulCalls.fetch("other", 1).on(WORKER)).join().startsWith("HYP-PLACE-001")) {
@@ -88,10 +83,10 @@ class HarmfulFunctionsTest {
         try (ChildJvm worker = ChildJvm.start(worker().builder());
                 ClusterRuntime client = client(worker)) {
             JoinHandle<Void> flooding = client.spawn(HarmfulCalls.flood());
-            await(() -> flooding.progress().done() == 1);
+            Await.until(() -> flooding.progress().done() == 1);
             for (int i = 0; i < 2; i++) { // the membership logs each client that joins
                 try (ClusterRuntime joining = client(worker)) {
-                    await(() -> client.view().node(joining.self().id()).isPresent());
+                    Await.until(() -> client.view().node(joining.self().id()).isPresent());
                 }
             }
             assertFalse(flooding.isDone());

@@ -11,6 +11,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,9 +44,7 @@ class NodeMainTest {
             builder.peers(each.endpoint());
         }
         ClusterRuntime client = builder.start();
-        while (client.nodes().stream().anyMatch(node -> node.state() == NodeInfo.State.CONNECTING)) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until(() -> client.nodes().stream().noneMatch(node -> node.state() == NodeInfo.State.CONNECTING));
         return client;
     }
 
@@ -110,9 +108,7 @@ class NodeMainTest {
             JoinHandle<String> handle = client.spawn(TasksCalls.holdAt(directory.toString()));
             Tasks.awaitArrival(directory);
             worker.terminate();
-            while (stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE))) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> !stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE)));
             Tasks.open(directory);
             assertEquals("worker", handle.join());
             assertEquals(0, worker.awaitExit());
@@ -143,9 +139,7 @@ class NodeMainTest {
             JoinHandle<String> handle = client.spawn(TasksCalls.holdAt(directory.toString()));
             Tasks.awaitArrival(directory);
             worker.terminate();
-            while (stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE))) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> !stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE)));
             Tasks.open(directory);
             assertEquals("worker", handle.join());
             assertEquals(143, worker.awaitExit());
@@ -178,9 +172,7 @@ class NodeMainTest {
         ChildJvm first = worker("worker");
         try (ClusterRuntime client = client(first)) {
             first.kill();
-            while (stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE))) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> !stateOf(client, "worker").equals(Optional.of(NodeInfo.State.ACTIVE)));
             JoinHandle<String> waiting = client.spawn(
                     TasksCalls.where().on(Placement.selecting("generation = 2")).within(Duration.ofSeconds(60)));
             try (ChildJvm second = ChildNode.start(

@@ -13,6 +13,7 @@ import dev.hypha.Placement;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.NodeSetup;
 import dev.hypha.spi.RuntimeListener;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.File;
@@ -90,10 +91,8 @@ class NodeSetupTest {
                     client.spawn(TillCalls.countAt(directory.toString()).on(Placement.selecting("till, zone = eu-1")));
             String unusedNode = Tasks.awaitArrival(directory);
             signal.to(worker);
-            while (client.nodes().stream()
-                    .anyMatch(node -> node.id().name().equals("worker") && node.state() == NodeInfo.State.ACTIVE)) {
-                Thread.sleep(1);
-            }
+            Await.until(() -> client.nodes().stream()
+                    .noneMatch(node -> node.id().name().equals("worker") && node.state() == NodeInfo.State.ACTIVE));
             Tasks.open(directory);
             assertEquals("coins at worker", counting.join());
             worker.await("the till is closed");

@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
@@ -15,9 +16,7 @@ class OneProcessorTest {
     private static final int CALLS = 100;
 
     private static void await(ClusterRuntime client, Stubborn.State state) throws InterruptedException {
-        while (client.spawn(StubbornCalls.state()).join() != state) {
-            Thread.sleep(5);
-        }
+        Await.until(() -> client.spawn(StubbornCalls.state()).join() == state);
     }
 
     private static void assertAnswersWhile(ClusterRuntime client, Stubborn.State state) throws InterruptedException {

@@ -9,11 +9,11 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.core.TaskInfo;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,17 +64,11 @@ class RoomElsewhereTest {
                 .peers(endpoints())
                 .start();
         clients.add(client);
-        await(() -> client.nodes().stream()
+        Await.until(() -> client.nodes().stream()
                         .filter(each -> each.runsCalls() && each.state() == NodeInfo.State.ACTIVE)
                         .count()
                 == workers.size());
         return client;
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(1);
-        }
     }
 
     private long in(TaskInfo.State state) {
@@ -95,7 +89,7 @@ class RoomElsewhereTest {
     @Test
     void shortCallsDoNotWaitForTheLongOnesOfAnother() throws InterruptedException, IOException {
         List<JoinHandle<String>> holding = hold(client("patient"), 10);
-        await(() -> in(TaskInfo.State.RUNNING) == 10);
+        Await.until(() -> in(TaskInfo.State.RUNNING) == 10);
         ClusterRuntime hasty = client("hasty");
         for (int i = 0; i < 300; i++) {
             assertEquals(i + 1, hasty.spawn(TasksCalls.add(i, 1)).join());
@@ -119,12 +113,12 @@ class RoomElsewhereTest {
         ClusterRuntime patient = client("patient");
         ClusterRuntime hasty = client("hasty");
         List<JoinHandle<String>> holding = hold(patient, 3 * SLOTS);
-        await(() -> in(TaskInfo.State.RUNNING) == 3 * SLOTS);
+        Await.until(() -> in(TaskInfo.State.RUNNING) == 3 * SLOTS);
         List<JoinHandle<Integer>> waiting = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             waiting.add(hasty.spawn(TasksCalls.add(i, 1)));
         }
-        await(() -> in(TaskInfo.State.QUEUED) == 30);
+        Await.until(() -> in(TaskInfo.State.QUEUED) == 30);
         assertTrue(waiting.stream().noneMatch(JoinHandle::isDone));
         holding.getFirst().cancel(); // now one slot of twelve is free
         for (int i = 0; i < 30; i++) {
@@ -137,12 +131,12 @@ class RoomElsewhereTest {
     @Test
     void theCallsOfAWorkerGoElsewhereToo() throws InterruptedException, IOException {
         ClusterRuntime worker = workers.getFirst();
-        await(() -> worker.nodes().stream()
+        Await.until(() -> worker.nodes().stream()
                         .filter(each -> each.runsCalls() && each.state() == NodeInfo.State.ACTIVE)
                         .count()
                 == workers.size());
         List<JoinHandle<String>> holding = hold(client("patient"), 10);
-        await(() -> in(TaskInfo.State.RUNNING) == 10);
+        Await.until(() -> in(TaskInfo.State.RUNNING) == 10);
         for (int i = 0; i < 100; i++) {
             assertEquals(i + 1, worker.spawn(TasksCalls.add(i, 1)).join());
         }
@@ -159,12 +153,12 @@ class RoomElsewhereTest {
             holding.add(patient.spawn(TasksCalls.holdAt(gate.toString())
                     .on(Placement.onNode(workers.get(i % 3).self().id()))));
         }
-        await(() -> in(TaskInfo.State.RUNNING) == 3 * SLOTS);
+        Await.until(() -> in(TaskInfo.State.RUNNING) == 3 * SLOTS);
         List<JoinHandle<Integer>> waiting = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             waiting.add(worker.spawn(TasksCalls.add(i, 1).priority(i % 3 - 1)));
         }
-        await(() -> in(TaskInfo.State.QUEUED) == 30);
+        Await.until(() -> in(TaskInfo.State.QUEUED) == 30);
         holding.getLast().cancel(); // now the last worker has a free slot
         for (int i = 0; i < 30; i++) {
             assertEquals(i + 1, waiting.get(i).join());

@@ -19,6 +19,7 @@ import dev.hypha.security.tls.PemFolder;
 import dev.hypha.security.tls.TestAuthority;
 import dev.hypha.security.tls.TestAuthority.Issued;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.testkit.internal.Await;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,7 +151,7 @@ final class RotationTest {
                 .peers(bound.toArray(String[]::new))
                 .start();
         members.put("caller", caller);
-        await("all have met", () -> members.values().stream().allMatch(each -> usable(each) == WORKERS.size()));
+        Await.until("all have met", () -> members.values().stream().allMatch(each -> usable(each) == WORKERS.size()));
     }
 
     @AfterEach
@@ -166,24 +166,16 @@ final class RotationTest {
                 .count();
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, () -> "still not: " + what);
-            Thread.sleep(5);
-        }
-    }
-
     /// Waits until every node has accepted the current certificate of every other node, whichever of the two has
     /// opened the connection.
     private void awaitAllRenewed() throws InterruptedException {
         for (Member listener : members.values()) {
             for (Member dialler : members.values()) {
                 if (WORKERS.contains(listener.name) && !listener.equals(dialler)) {
-                    await(
+                    Await.until(
                             listener.name + " has accepted the new certificate of " + dialler.name,
                             () -> listener.hasAccepted(dialler, true));
-                    await(
+                    Await.until(
                             dialler.name + " has accepted the new certificate of " + listener.name,
                             () -> dialler.hasAccepted(listener, false));
                 }
@@ -208,14 +200,14 @@ final class RotationTest {
         members.values().forEach(each -> each.files.trust(first, next));
         members.values().forEach(each -> each.files.revoke(next.revoking()));
         for (Member each : members.values()) {
-            await("both are trusted", () -> each.source.current().roots().size() == 2);
+            Await.until("both are trusted", () -> each.source.current().roots().size() == 2);
         }
         members.values().forEach(each -> each.issue(next));
         awaitAllRenewed();
         awaitCalls(counts); // all calls over earlier connections have ended
         members.values().forEach(each -> each.files.trust(next));
         for (Member each : members.values()) {
-            await(
+            Await.until(
                     "the former authority is dropped",
                     () -> each.source.current().roots().size() == 1);
         }
@@ -227,7 +219,7 @@ final class RotationTest {
         members.values().forEach(each -> each.files.revoke(next.revoking(revoked.issued.certificate())));
         for (Member each : members.values()) {
             if (!each.equals(revoked)) {
-                await("the revoked one is cut off", () -> usable(each) == WORKERS.size() - 1);
+                Await.until("the revoked one is cut off", () -> usable(each) == WORKERS.size() - 1);
             }
         }
         awaitCalls(counts);
@@ -261,7 +253,7 @@ final class RotationTest {
     private static void awaitCalls(List<AtomicInteger> counts) throws InterruptedException {
         for (AtomicInteger each : counts) {
             int now = each.get();
-            await("calls go on", () -> each.get() > now + 10);
+            Await.until("calls go on", () -> each.get() > now + 10);
         }
     }
 }

@@ -16,6 +16,7 @@ import dev.hypha.core.KeptTask;
 import dev.hypha.core.TaskCheckpoints;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.spi.WireException;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,18 +52,12 @@ class TaskCheckpointsTest {
         return Files.createDirectories(directory.resolve(name));
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(5);
-        }
-    }
-
     private static TaskCheckpoints checkpoints(ClusterRuntime runtime) {
         return runtime.taskCheckpoints().orElseThrow();
     }
 
     private static void awaitStored(ClusterRuntime caller, JoinHandle<?> handle) throws InterruptedException {
-        await(() -> checkpoints(caller).find(handle.id()).isPresent());
+        Await.until(() -> checkpoints(caller).find(handle.id()).isPresent());
     }
 
     @Test
@@ -95,7 +89,7 @@ class TaskCheckpointsTest {
                 checkpoints(again).delete(kept.task());
                 assertEquals("from half, attempt 1", resumed.join());
                 assertEquals(List.of(), checkpoints(again).lost());
-                await(() -> checkpoints(again).of(new NodeId("caller")).isEmpty());
+                Await.until(() -> checkpoints(again).of(new NodeId("caller")).isEmpty());
             }
             Tasks.open(first);
         }
@@ -175,7 +169,7 @@ class TaskCheckpointsTest {
             Path held = folder("held");
             JoinHandle<String> handle = runtime.spawn(TasksCalls.keepAndHoldAt("half", held.toString()));
             TaskCheckpoints checkpoints = runtime.taskCheckpoints().orElseThrow();
-            await(() -> checkpoints.find(handle.id()).isPresent());
+            Await.until(() -> checkpoints.find(handle.id()).isPresent());
             assertEquals(List.of(), checkpoints.lost(), "it is this life's");
             cut = handle.id();
             runtime.kill(new NodeId("local"));

@@ -25,6 +25,7 @@ import dev.hypha.security.PeerClaim;
 import dev.hypha.security.PeerEvidence;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.PeerInfo;
 import dev.hypha.transport.TransportOptions;
@@ -350,11 +351,9 @@ class AuthorizationTest {
                         .join(),
                 "its other labels are its own");
         nodes.get(1).labels(Map.of("node.hypha.dev/tier", "gold", "zone", "us"));
-        while (a.explain(TestFunctionsCalls.whereAmI().on(Placement.selecting("zone = us")))
+        Await.until(() -> !a.explain(TestFunctionsCalls.whereAmI().on(Placement.selecting("zone = us")))
                 .chosen()
-                .isEmpty()) {
-            Thread.sleep(5);
-        }
+                .isEmpty());
         assertTrue(a.explain(TestFunctionsCalls.whereAmI().on(gold)).chosen().isEmpty());
     }
 
@@ -400,9 +399,7 @@ class AuthorizationTest {
         start("a", "b", "c");
         rules.forbid("b", TestChannelFunctionsCalls.SUM.name(), "c");
         var early = nodes.getFirst().spawn(on("b", TestChannelFunctionsCalls.count("c", "early", 3)));
-        while (nodes.get(2).parts().channels().waiting() == 0) {
-            Thread.sleep(5);
-        }
+        Await.until(() -> nodes.get(2).parts().channels().waiting() != 0);
         var reading = nodes.get(2).spawn(on("c", TestChannelFunctionsCalls.sum("early")));
         String refused = assertInstanceOf(Outcome.Failed.class, early.outcome())
                 .failure()

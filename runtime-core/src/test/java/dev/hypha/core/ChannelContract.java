@@ -9,6 +9,7 @@ import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.testkit.internal.Await;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,14 +112,14 @@ abstract class ChannelContract extends ChannelValuesContract {
             return null;
         });
         Thread writer = Thread.startVirtualThread(writing);
-        await(() -> written.get() == WINDOW);
+        Await.until(() -> written.get() == WINDOW);
         awaitParked(writer);
         assertEquals(WINDOW, written.get());
         readExactly(receiver, ByteBuffer.allocate(WINDOW / 4 - 1));
         awaitParked(writer);
         assertEquals(WINDOW, written.get(), "credit goes back in steps");
         readExactly(receiver, ByteBuffer.allocate(1));
-        await(() -> written.get() == WINDOW + WINDOW / 4);
+        Await.until(() -> written.get() == WINDOW + WINDOW / 4);
         awaitParked(writer);
         readExactly(receiver, ByteBuffer.allocate(4 * WINDOW - WINDOW / 4));
         join(writing);
@@ -147,7 +148,7 @@ abstract class ChannelContract extends ChannelValuesContract {
         FutureTask<InterruptedException> writing =
                 new FutureTask<>(() -> assertThrows(InterruptedException.class, () -> sender.write(much)));
         Thread writer = Thread.startVirtualThread(writing);
-        await(() -> much.position() == WINDOW);
+        Await.until(() -> much.position() == WINDOW);
         awaitParked(writer);
         writer.interrupt();
         join(writing);
@@ -182,7 +183,7 @@ abstract class ChannelContract extends ChannelValuesContract {
         assertEquals(1, far.parts().executions().gate().running());
         FutureTask<Integer> reading = fork(() ->
                 ScopedValue.where(TaskBinding.CURRENT, running).call(() -> receiver.read(ByteBuffer.allocate(1))));
-        await(() -> far.parts().executions().gate().running() == 0);
+        Await.until(() -> far.parts().executions().gate().running() == 0);
         sender("slot").write(bytes(1));
         join(reading);
         assertEquals(1, far.parts().executions().gate().running());

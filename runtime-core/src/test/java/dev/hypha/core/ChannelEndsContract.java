@@ -10,6 +10,7 @@ import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.testkit.internal.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +29,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
             sender.close();
             return null;
         });
-        await(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().channels().waiting() == 1);
         assertFalse(writing.isDone());
         assertArrayEquals(new byte[] {7}, readAll(receiver("later")));
         join(writing);
@@ -38,7 +39,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     @Test
     void senderThatClosedBeforeItsReceiverCameLeavesAnEmptyStream() throws InterruptedException {
         sender("empty").close();
-        await(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().channels().waiting() == 1);
         assertEquals(0, readAll(receiver("empty")).length);
     }
 
@@ -66,7 +67,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
         restart(ChannelOptions.DEFAULT.withWaitingMax(2));
         ChannelSender first = sender("a");
         sender("b");
-        await(() -> far.parts().channels().waiting() == 2);
+        Await.until(() -> far.parts().channels().waiting() == 2);
         ChannelSender third = sender("c");
         assertCode("HYP-CHAN-011", assertThrows(ChannelException.class, () -> third.write(bytes(1))));
         ChannelReceiver receiver = receiver("a");
@@ -77,7 +78,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     @Test
     void receiverTakesOneSender() throws InterruptedException {
         ChannelSender first = sender("one");
-        await(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().channels().waiting() == 1);
         ChannelSender early = sender("one");
         assertCode("HYP-CHAN-006", assertThrows(ChannelException.class, () -> early.write(bytes(1))));
         ChannelReceiver receiver = receiver("one");
@@ -167,7 +168,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     @Test
     void endOfTheSendingCallIsSeenByALaterReceiver() throws InterruptedException {
         sender("broken early");
-        await(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().channels().waiting() == 1);
         sending.endNow();
         ChannelReceiver receiver = receiver("broken early");
         assertCode("HYP-CHAN-004", assertThrows(ChannelException.class, () -> receiver.read(ByteBuffer.allocate(1))));
@@ -177,7 +178,7 @@ abstract class ChannelEndsContract extends ChannelFixture {
     void brokenSenderThatWaitsMakesRoomForItsSuccessor() throws InterruptedException {
         restart(ChannelOptions.DEFAULT.withWaitingMax(1));
         sender("retry");
-        await(() -> far.parts().channels().waiting() == 1);
+        Await.until(() -> far.parts().channels().waiting() == 1);
         sending.endNow();
         sending = new TestOwner(near);
         ChannelSender second = sender("retry"); // arrives after the end of the first

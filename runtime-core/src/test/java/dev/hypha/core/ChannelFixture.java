@@ -6,6 +6,7 @@ import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
 import java.nio.ByteBuffer;
@@ -128,11 +129,7 @@ abstract class ChannelFixture {
         assertTrue(thrown.getMessage().startsWith(code + " "), thrown::getMessage);
     }
 
-    static void await(java.util.function.BooleanSupplier condition) throws InterruptedException {
-        assertTrue(Quiet.await(WAIT, condition), "it did not become true");
-    }
-
     static void awaitParked(Thread thread) throws InterruptedException {
-        await(() -> thread.getState() == Thread.State.WAITING);
+        Await.until(() -> thread.getState() == Thread.State.WAITING);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
 import java.util.Optional;
@@ -23,8 +24,8 @@ final class FakeChannelTest extends ChannelContract {
     void nothingIsKept() throws InterruptedException {
         sending.endNow();
         receiving.endNow();
-        await(() -> network.openBodies.get() == 0);
-        await(() -> network.kept.get() == 0);
-        await(() -> network.unconsumed.get() == 0);
+        Await.until(() -> network.openBodies.get() == 0);
+        Await.until(() -> network.kept.get() == 0);
+        Await.until(() -> network.unconsumed.get() == 0);
     }
 }

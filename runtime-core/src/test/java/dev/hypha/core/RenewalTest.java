@@ -15,6 +15,7 @@ import dev.hypha.security.PeerClaim;
 import dev.hypha.security.PeerEvidence;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
@@ -27,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,10 +104,6 @@ final class RenewalTest {
         }
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        assertTrue(Quiet.await(Duration.ofSeconds(20), condition), what);
-    }
-
     private CallerLink link() {
         CallerLink link = caller.peers().linkTo(new NodeId("worker"));
         if (link == null) {
@@ -142,9 +138,9 @@ final class RenewalTest {
             CallerLink before = link();
             int from = calls.get();
             whose.change(SecurityProvider.Change.KEYS);
-            await("another connection", () -> link() != before);
-            await("the former one is closed", before::isClosed);
-            await("calls go on", () -> calls.get() > from + 100);
+            Await.until("another connection", () -> link() != before);
+            Await.until("the former one is closed", before::isClosed);
+            Await.until("calls go on", () -> calls.get() > from + 100);
         }
         over.set(true);
         for (Thread thread : threads) {
@@ -168,9 +164,9 @@ final class RenewalTest {
         CallerLink before = link();
         JoinHandle<Void> sleeping =
                 caller.spawn(TestFunctionsCalls.sleep(60_000).on(THERE));
-        await("it runs", () -> !worker.tasks().isEmpty());
+        Await.until("it runs", () -> !worker.tasks().isEmpty());
         callersSecurity.change(SecurityProvider.Change.KEYS);
-        await("another connection", () -> link() != before);
+        Await.until("another connection", () -> link() != before);
         assertEquals(3, caller.spawn(TestFunctionsCalls.add(1, 2).on(THERE)).join());
         assertTrue(before.isRetired() && !before.isClosed());
         assertEquals(1, caller.peers().outstanding());
@@ -178,7 +174,7 @@ final class RenewalTest {
         assertInstanceOf(
                 Failure.Cancelled.class,
                 assertInstanceOf(Outcome.Failed.class, sleeping.outcome()).failure());
-        await("the former one is closed", before::isClosed);
+        Await.until("the former one is closed", before::isClosed);
         assertEquals(3, caller.spawn(TestFunctionsCalls.add(1, 2).on(THERE)).join());
     }
 
@@ -188,25 +184,25 @@ final class RenewalTest {
         int asked = workersSecurity.asked.get();
         workersSecurity.refused.add("caller");
         callersSecurity.change(SecurityProvider.Change.KEYS);
-        await("two attempts", () -> workersSecurity.asked.get() >= asked + 2);
+        Await.until("two attempts", () -> workersSecurity.asked.get() >= asked + 2);
         assertEquals(3, caller.spawn(TestFunctionsCalls.add(1, 2).on(THERE)).join());
         assertEquals(before, link());
         workersSecurity.refused.clear();
-        await("another connection", () -> link() != before);
+        Await.until("another connection", () -> link() != before);
     }
 
     @Test
     void whoeverIsRefusedFromNowOnIsCutOffAtOnce() throws InterruptedException {
         JoinHandle<Void> sleeping =
                 caller.spawn(TestFunctionsCalls.sleep(60_000).on(THERE));
-        await("it runs", () -> !worker.tasks().isEmpty());
+        Await.until("it runs", () -> !worker.tasks().isEmpty());
         workersSecurity.refused.add("caller");
         workersSecurity.change(SecurityProvider.Change.PEERS);
         assertInstanceOf(
                 Failure.Lost.class,
                 assertInstanceOf(Outcome.Failed.class, sleeping.outcome()).failure());
-        await("what it asked for is cancelled", () -> worker.tasks().isEmpty());
-        await(
+        Await.until("what it asked for is cancelled", () -> worker.tasks().isEmpty());
+        Await.until(
                 "the cut and each attempt to come back are counted",
                 () -> worker.readings().transport().refusals().getOrDefault("HYP-SEC-012", 0L)
                         == workersSecurity.refusals.get()); // on a busy machine, a handshake may also time out
@@ -219,7 +215,7 @@ final class RenewalTest {
         CallerLink before = link();
         int asked = workersSecurity.asked.get();
         workersSecurity.change(SecurityProvider.Change.PEERS);
-        await("it was asked again", () -> workersSecurity.asked.get() > asked);
+        Await.until("it was asked again", () -> workersSecurity.asked.get() > asked);
         assertEquals(3, caller.spawn(TestFunctionsCalls.add(1, 2).on(THERE)).join());
         assertEquals(before, link());
     }

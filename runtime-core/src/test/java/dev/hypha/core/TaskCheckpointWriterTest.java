@@ -11,6 +11,7 @@ import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
+import dev.hypha.testkit.internal.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,18 +118,12 @@ class TaskCheckpointWriterTest {
                 .map(bytes -> bytes.getInt(0));
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(2);
-        }
-    }
-
     /// Makes the store hang, in a write of task 0.
     private void hang() throws InterruptedException {
         store.open.drainPermits();
         int before = store.attempts.get();
         writer.keep(task(0), CALL, state(0));
-        await(() -> store.attempts.get() > before);
+        Await.until(() -> store.attempts.get() > before);
     }
 
     @Test
@@ -168,25 +162,26 @@ class TaskCheckpointWriterTest {
     @Test
     void whatCouldNotBeWrittenIsTriedAgainUnlessThereIsNews() throws InterruptedException {
         writer.keep(task(3), CALL, state(3));
-        await(() -> stored(3).isPresent());
+        Await.until(() -> stored(3).isPresent());
         store.down = true;
         writer.keep(task(1), CALL, state(1));
-        await(() -> store.attempts.get() >= 2);
+        Await.until(() -> store.attempts.get() >= 2);
         writer.keep(task(1), CALL, state(2));
         writer.keep(task(2), CALL, state(2));
         writer.forget(task(3));
         int attempts = store.attempts.get();
-        await(() -> store.attempts.get() > attempts);
+        Await.until(() -> store.attempts.get() > attempts);
         assertEquals(Optional.of(3), stored(3));
         store.down = false;
-        await(() -> stored(1).isPresent() && stored(2).isPresent() && stored(3).isEmpty());
+        Await.until(() ->
+                stored(1).isPresent() && stored(2).isPresent() && stored(3).isEmpty());
         assertEquals(Optional.of(2), stored(1));
     }
 
     @Test
     void whatWaitsIsBoundedAndWhatIsStoredStays() throws InterruptedException {
         writer.keep(task(1), CALL, state(1));
-        await(() -> stored(1).isPresent());
+        Await.until(() -> stored(1).isPresent());
         hang();
         ByteBuffer large = ByteBuffer.allocate(1 << 20);
         for (int number = 100; number < 100 + TaskCheckpointWriter.BYTES_MAX / large.capacity(); number++) {
@@ -207,7 +202,7 @@ class TaskCheckpointWriterTest {
     void aCloseGivesUpOnAStoreThatIsDownOrHangs() throws InterruptedException {
         store.down = true;
         writer.keep(task(1), CALL, state(1));
-        await(() -> store.attempts.get() > 0);
+        Await.until(() -> store.attempts.get() > 0);
         writer.close(LONG); // the writer ends at the next failure
         writer.keep(task(2), CALL, state(2));
         assertEquals(List.of(), store.changes());

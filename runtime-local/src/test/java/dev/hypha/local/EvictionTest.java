@@ -2,7 +2,6 @@ package dev.hypha.local;
 
 import static dev.hypha.local.Placing.A;
 import static dev.hypha.local.Placing.B;
-import static dev.hypha.local.Placing.await;
 import static dev.hypha.local.Placing.client;
 import static dev.hypha.local.Placing.failure;
 import static dev.hypha.local.Placing.running;
@@ -16,6 +15,7 @@ import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.Strategy;
 import dev.hypha.Taint;
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class EvictionTest {
             JoinHandle<String> runs = runtime.spawn(WorkCalls.waitAt(gate).on(onA));
             Work.arrival(gate).await();
             JoinHandle<String> waits = runtime.spawn(WorkCalls.where().on(Placement.ANY.by(Strategy.near("a"))));
-            await(() -> runtime.tasks(A).size() == 2);
+            Await.until(() -> runtime.tasks(A).size() == 2);
             runtime.taint(A, Taint.noExecute("broken"));
             Failure.Evicted evicted = assertInstanceOf(Failure.Evicted.class, failure(runs));
             assertEquals(A, evicted.node());
@@ -61,9 +61,9 @@ class EvictionTest {
                     .spawn(WorkCalls.waitAtAgain(gate)
                             .on(Placement.ANY.by(Strategy.near("a")))
                             .retrying(RetryPolicy.upTo(2)));
-            await(() -> running(runtime, A) == 1);
+            Await.until(() -> running(runtime, A) == 1);
             runtime.taint(A, Taint.noExecute("broken"));
-            await(() -> running(runtime, B) == 1);
+            Await.until(() -> running(runtime, B) == 1);
             Work.gate(gate).countDown();
             assertEquals("b", moved.join());
         }
@@ -79,7 +79,7 @@ class EvictionTest {
                     runtime.spawn(WorkCalls.waitAt("evict-soon").on(anyway.tolerating("broken")));
             JoinHandle<String> later =
                     runtime.spawn(WorkCalls.waitAt("evict-soon").on(anyway.tolerating("broken", Duration.ofHours(1))));
-            await(() -> running(runtime, A) == 3);
+            Await.until(() -> running(runtime, A) == 3);
             runtime.taint(A, Taint.noExecute("broken"));
             assertInstanceOf(Failure.Evicted.class, failure(soon));
             // a call that arrives when the taint already exists has its full time too
@@ -102,7 +102,7 @@ class EvictionTest {
                     runtime.spawn(WorkCalls.waitAt("evict-not").on(stay));
             JoinHandle<String> goes =
                     runtime.spawn(WorkCalls.waitAt("evict-not").on(witness));
-            await(() -> running(runtime, A) == 2);
+            Await.until(() -> running(runtime, A) == 2);
             runtime.taint(A, Taint.noSchedule("broken"), new Taint("broken", "soon", Taint.Effect.NO_EXECUTE), OTHER);
             // the timer of the call that stays is cancelled; the one of the second call continues, and
             // does not run earlier

@@ -11,10 +11,10 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeInfo;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -90,9 +90,7 @@ class LocalRuntimeTest {
         JoinHandle<String> parent = runtime.spawn(WorkCalls.parent("close-waits"));
         Work.arrival("close-waits").await();
         Thread closing = Thread.startVirtualThread(runtime::close);
-        while (accepts(runtime)) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until(() -> !accepts(runtime));
         assertFalse(parent.isDone());
         Work.gate("close-waits").countDown();
         assertEquals("local>local", parent.join());

@@ -14,10 +14,10 @@ import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.Taint;
 import dev.hypha.security.Authorizer;
+import dev.hypha.testkit.internal.Await;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,9 +244,7 @@ class LogicalNodesTest {
             Work.arrival("drain").await();
             Thread draining = Thread.startVirtualThread(
                     () -> assertTrue(runtime.drain(id("node-2")).clean()));
-            while (stateOf(runtime, "node-2") == NodeInfo.State.ACTIVE) {
-                LockSupport.parkNanos(1_000_000);
-            }
+            Await.until(() -> stateOf(runtime, "node-2") != NodeInfo.State.ACTIVE);
             assertEquals("node-1", runtime.spawn(WorkCalls.where()).join());
             Work.gate("drain").countDown();
             assertEquals("node-2", running.join());

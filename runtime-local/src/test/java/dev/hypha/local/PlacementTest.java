@@ -2,7 +2,6 @@ package dev.hypha.local;
 
 import static dev.hypha.local.Placing.A;
 import static dev.hypha.local.Placing.B;
-import static dev.hypha.local.Placing.await;
 import static dev.hypha.local.Placing.client;
 import static dev.hypha.local.Placing.where;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +14,7 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.Taint;
+import dev.hypha.testkit.internal.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,11 +84,11 @@ class PlacementTest {
     void newLabelsAndTaintsReachTheCallers() throws InterruptedException {
         try (LocalRuntime runtime = client().node("a").node("b").start()) {
             runtime.label(B, Map.of("colour", "red"));
-            await(() -> runtime.explain(WorkCalls.where().on(Placement.selecting("colour = red")))
+            Await.until(() -> runtime.explain(WorkCalls.where().on(Placement.selecting("colour = red")))
                     .chosen()
                     .equals(Optional.of(B)));
             runtime.taint(B, Taint.noSchedule("closed"));
-            await(() -> runtime.explain(WorkCalls.where().on(Placement.selecting("colour = red")))
+            Await.until(() -> runtime.explain(WorkCalls.where().on(Placement.selecting("colour = red")))
                     .chosen()
                     .isEmpty());
             assertEquals("a", where(runtime, Placement.ANY));

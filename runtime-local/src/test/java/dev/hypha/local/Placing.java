@@ -9,7 +9,6 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Placement;
 import dev.hypha.core.TaskInfo;
-import java.util.function.BooleanSupplier;
 
 /// What tests of placements share: a client, whose calls run on other logical nodes, and questions about them.
 final class Placing {
@@ -21,12 +20,6 @@ final class Placing {
     /// A runtime with a client, to which the test adds nodes.
     static LocalRuntimeBuilder client() {
         return LocalRuntime.builder().node("client", LocalNodeBuilder::client);
-    }
-
-    static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(1);
-        }
     }
 
     static Failure failure(JoinHandle<?> handle) throws InterruptedException {

@@ -2,7 +2,6 @@ package dev.hypha.local;
 
 import static dev.hypha.local.Placing.A;
 import static dev.hypha.local.Placing.B;
-import static dev.hypha.local.Placing.await;
 import static dev.hypha.local.Placing.client;
 import static dev.hypha.local.Placing.failure;
 import static dev.hypha.local.Placing.running;
@@ -17,6 +16,7 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +48,12 @@ class ResourceTest {
                 handles.add(runtime.node(new NodeId("caller"))
                         .spawn(WorkCalls.waitAt(gate).on(GPU)));
             }
-            await(() -> runtime.tasks(A).size() == 10);
-            await(() -> running(runtime, A) == 2); // a call that has a slot may not have its thread yet
+            Await.until(() -> runtime.tasks(A).size() == 10);
+            Await.until(() -> running(runtime, A) == 2); // a call that has a slot may not have its thread yet
             // calls that require no resource are not affected
             assertEquals("a", where(runtime, Placement.onNode(A)));
-            await(() -> running(runtime, A) == 2); // the outcome is known shortly before the call leaves the table
+            Await.until(
+                    () -> running(runtime, A) == 2); // the outcome is known shortly before the call leaves the table
             Work.gate(gate).countDown();
             for (JoinHandle<String> each : handles) {
                 assertEquals("a", each.join());
@@ -71,17 +72,17 @@ class ResourceTest {
             assertEquals(
                     Failure.TimedOut.Phase.QUEUED,
                     assertInstanceOf(Failure.TimedOut.class, failure(late)).phase());
-            await(() -> runtime.tasks(A).size() == 1); // an ended call must not count as the next one
+            Await.until(() -> runtime.tasks(A).size() == 1); // an ended call must not count as the next one
             JoinHandle<String> cancelled = runtime.spawn(WorkCalls.where().on(GPU));
-            await(() -> runtime.tasks(A).size() == 2);
+            Await.until(() -> runtime.tasks(A).size() == 2);
             cancelled.cancel();
             assertEquals(new Failure.Cancelled(false, false), failure(cancelled));
-            await(() -> runtime.tasks(A).size() == 1);
+            Await.until(() -> runtime.tasks(A).size() == 1);
             JoinHandle<String> handedBack = runtime.spawn(WorkCalls.where().on(GPU.pinnedTo(A)));
-            await(() -> runtime.tasks(A).size() == 2);
+            Await.until(() -> runtime.tasks(A).size() == 2);
             // A call is listed before it is queued. The node reads this one only after it has done both.
             assertEquals("a", runtime.spawn(WorkCalls.where()).join());
-            await(() -> runtime.tasks(A).size() == 2);
+            Await.until(() -> runtime.tasks(A).size() == 2);
             FutureTask<DrainReport> draining = new FutureTask<>(() -> runtime.drain(A));
             Thread.startVirtualThread(draining);
             assertFalse(failure(handedBack).mayHaveRun());
@@ -100,10 +101,10 @@ class ResourceTest {
             Work.arrival("priority-holder").await();
             JoinHandle<String> low =
                     runtime.spawn(WorkCalls.waitAt("priority-low").on(GPU));
-            await(() -> runtime.tasks(A).size() == 2);
+            Await.until(() -> runtime.tasks(A).size() == 2);
             JoinHandle<String> high =
                     runtime.spawn(WorkCalls.waitAt("priority-high").on(GPU).priority(5));
-            await(() -> runtime.tasks(A).size() == 3);
+            Await.until(() -> runtime.tasks(A).size() == 3);
             Work.gate("priority-holder").countDown();
             Work.arrival("priority-high").await();
             assertEquals(1, Work.arrival("priority-low").getCount());
@@ -125,7 +126,7 @@ class ResourceTest {
             List<JoinHandle<String>> two = List.of(
                     runtime.spawn(WorkCalls.waitAt("reject").on(now)),
                     runtime.spawn(WorkCalls.waitAt("reject").on(now)));
-            await(() -> running(runtime, A) == 1 && running(runtime, B) == 1);
+            Await.until(() -> running(runtime, A) == 1 && running(runtime, B) == 1);
             assertInstanceOf(
                     Failure.Rejected.class,
                     failure(runtime.spawn(WorkCalls.where().on(now))));

@@ -1,6 +1,5 @@
 package dev.hypha.local;
 
-import static dev.hypha.local.Placing.await;
 import static dev.hypha.local.Placing.client;
 import static dev.hypha.local.Placing.failure;
 import static dev.hypha.local.Placing.where;
@@ -14,6 +13,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.Taint;
+import dev.hypha.testkit.internal.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ class StrategyTest {
             for (int i = 0; i < 6; i++) {
                 String now = "turn-" + i;
                 runtime.label(changing, Map.of("turn", now));
-                await(() -> runtime.nodes().stream()
+                Await.until(() -> runtime.nodes().stream()
                         .anyMatch(each -> each.id().equals(changing)
                                 && now.equals(each.labels().get("turn"))));
                 places.add(runtime.spawn(WorkCalls.where().on(Placement.ANY.by(Strategy.roundRobin())))

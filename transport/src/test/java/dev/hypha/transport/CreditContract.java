@@ -3,6 +3,7 @@ package dev.hypha.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +25,7 @@ abstract class CreditContract extends FrameContract {
         frames.forEach(connection::send);
         server.awaitFrames(65);
         connection.send(new TestFrame(FrameType.CANCEL, 5000, new byte[0], true));
-        Wait.until("control passes", () -> server.ids().contains(5000L));
+        Await.until("control passes", () -> server.ids().contains(5000L));
         long written = frames.stream().filter(frame -> frame.written.get() == 1).count();
         assertEquals((64 * 1024 + 1015) / 1016, written);
         server.consuming = true;
@@ -62,7 +63,7 @@ abstract class CreditContract extends FrameContract {
                 sent.incrementAndGet();
             }
         });
-        Wait.until("the sender waits", () -> sender.getState() == Thread.State.WAITING);
+        Await.until("the sender waits", () -> sender.getState() == Thread.State.WAITING);
         assertTrue(sent.get() < 20, "sent " + sent);
         server.consuming = true;
         server.connection().consumed(server.unconsumed.get());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.spi.WireException;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -210,7 +211,7 @@ abstract class FrameContract extends HandshakeContract {
             BodyFrame second = new BodyFrame(body, 2, false);
             connection.send(first);
             connection.send(second);
-            Wait.until("both are written", () -> first.written && second.written);
+            Await.until("both are written", () -> first.written && second.written);
         }
         server.awaitFrames(2);
         assertArrayEquals(server.received.get(0).body(), server.received.get(1).body());

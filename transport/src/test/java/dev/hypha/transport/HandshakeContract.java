@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.TransportException.Code;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ abstract class HandshakeContract extends TransportFixture {
         first.close(new CloseReason(CloseReason.Kind.LOCAL, "bye"));
         client.closeReason();
         server.closeReason();
-        Wait.until("the name is free", () -> {
+        Await.until("the name is free", () -> {
             try {
                 connect(new TestPeer("client"), endpoint);
                 return true;
@@ -70,7 +71,7 @@ abstract class HandshakeContract extends TransportFixture {
         for (int i = 0; i < 5; i++) {
             assertThrows(TransportException.class, () -> connect(client, endpoint));
         }
-        Wait.until(
+        Await.until(
                 () -> "nothing is open, but counted are " + dialling.readings().connections(),
                 () -> dialling.readings().connections() == 0);
     }

@@ -8,6 +8,7 @@ import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TestAuthority;
 import dev.hypha.security.tls.TlsEngines;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.TransportException.Code;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,7 @@ abstract class MutualTlsContract extends TransportContract {
             new RawPeer(endpoint).close();
         }
         connect(client, endpoint);
-        Wait.until("only one is left", () -> serving.readings().connections() == 1);
+        Await.until("only one is left", () -> serving.readings().connections() == 1);
         assertEquals(Map.of(), serving.readings().refusals());
     }
 

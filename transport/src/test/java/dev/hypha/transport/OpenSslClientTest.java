@@ -13,6 +13,7 @@ import dev.hypha.security.tls.TestAuthority.Issued;
 import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.security.tls.TlsEngines;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.internal.BoringSslEngines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -130,7 +131,7 @@ class OpenSslClientTest {
     private void assertRefused(TlsEngines engines, String code, String... arguments) throws Exception {
         log.clear();
         Seen seen = sClient(listen(engines), arguments);
-        Wait.until(() -> "a line about the refusal; OpenSSL says: " + seen.diagnostics, () -> !log.isEmpty());
+        Await.until(() -> "a line about the refusal; OpenSSL says: " + seen.diagnostics, () -> !log.isEmpty());
         serving.close();
         assertEquals("", seen.application, seen::diagnostics);
         assertTrue(seen.diagnostics.toLowerCase(Locale.ROOT).contains("alert"), seen::diagnostics);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.TransportException.Code;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
@@ -83,7 +84,7 @@ abstract class SocketContract extends TransportContract {
             new RawPeer(endpoint).close();
         }
         connect(client, endpoint);
-        Wait.until("only one is left", () -> serving.readings().connections() == 1);
+        Await.until("only one is left", () -> serving.readings().connections() == 1);
         assertEquals(Map.of(), serving.readings().refusals());
     }
 

@@ -6,6 +6,7 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.testkit.internal.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ final class TestPeer implements FrameHandler.Factory {
     }
 
     void awaitFrames(int frames) throws InterruptedException {
-        Wait.until(() -> frames + " frames, there are " + count.get(), () -> count.get() >= frames);
+        Await.until(() -> frames + " frames, there are " + count.get(), () -> count.get() >= frames);
     }
 
     List<Long> ids() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ abstract class TransportContract extends CreditContract {
         }
         for (List<TestFrame> mine : sent) {
             for (TestFrame frame : mine) {
-                Wait.until("the frame has an end", () -> frame.written.get() + frame.dropped.get() > 0);
+                Await.until("the frame has an end", () -> frame.written.get() + frame.dropped.get() > 0);
                 assertEquals(1, frame.written.get() + frame.dropped.get());
             }
         }
@@ -134,7 +135,7 @@ abstract class TransportContract extends CreditContract {
         dialWith(options().pingAfter(Duration.ofMillis(150)));
         Connection connection = connect();
         long end = System.nanoTime() + Duration.ofMillis(1500).toNanos();
-        Wait.until("many times the limit of silence", () -> System.nanoTime() - end > 0);
+        Await.until("many times the limit of silence", () -> System.nanoTime() - end > 0);
         connection.send(new TestFrame(1, new byte[1]));
         server.awaitFrames(1);
         assertFalse(client.closed.isDone());

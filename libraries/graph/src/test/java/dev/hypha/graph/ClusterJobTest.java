@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import static dev.hypha.graph.JobStatuses.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,18 +97,6 @@ class ClusterJobTest {
                 assertTrue(result.bytesSent() > 0, "workers talk to each other");
                 assertEquals(expected(spec), results(each.getKey()), each.getKey());
             }
-        }
-    }
-
-    private static void await(SubmittedJob job, Predicate<JobStatus> condition) throws InterruptedException {
-        JobStatus now = job.status();
-        try {
-            for (; !condition.test(now); now = job.status()) {
-                assertFalse(now.state().isEnd(), now::toString);
-                Thread.sleep(5);
-            }
-        } catch (InterruptedException e) {
-            throw new AssertionError("waited in vain, at last there was " + now, e);
         }
     }
 

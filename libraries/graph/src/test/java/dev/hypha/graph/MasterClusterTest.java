@@ -19,6 +19,7 @@ import dev.hypha.graph.internal.cluster.Masters;
 import dev.hypha.jobs.internal.MasterRequest;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.security.Authorizer.Decision;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,15 +63,11 @@ class MasterClusterTest {
 
     private static void lead(LocalRuntime runtime, NodeId node, MasterSettings settings) throws InterruptedException {
         runtime.detach(JobFunctionsCalls.lead(settings).on(Placement.onNode(node)));
-        while (!Masters.leads(runtime, node)) {
-            Thread.sleep(10);
-        }
+        Await.until(() -> Masters.leads(runtime, node));
     }
 
     private static void await(SubmittedJob job, Predicate<JobStatus> condition) throws InterruptedException {
-        while (!condition.test(job.status())) {
-            Thread.sleep(10);
-        }
+        Await.until(() -> condition.test(job.status()));
     }
 
     private static boolean computes(JobStatus status) {
@@ -102,9 +99,7 @@ class MasterClusterTest {
                 Thread.sleep(5);
             }
             gate.countDown();
-            while (!Masters.leads(runtime, ONE)) {
-                Thread.sleep(10);
-            }
+            Await.until(() -> Masters.leads(runtime, ONE));
             assertEquals(1, terms.get());
             assertEquals(1, starts.stream().filter(MasterClusterTest::ended).count(), "one leads on");
         }
@@ -138,9 +133,7 @@ class MasterClusterTest {
             Thread.ofVirtual()
                     .start(() -> joined.complete(assertThrows(GraphException.class, before::join, "it is cancelled")));
             lead(runtime, TWO, MasterSettings.IN_MEMORY);
-            while (Masters.leads(runtime, ONE)) {
-                Thread.sleep(20);
-            }
+            Await.until(() -> !Masters.leads(runtime, ONE));
             assertTrue(Masters.leads(runtime, TWO), "the one that began last leads");
             SubmittedJob after = GraphCluster.submit(runtime, job("after", 5).build());
             assertEquals(5, after.join().supersteps());
@@ -154,9 +147,8 @@ class MasterClusterTest {
     }
 
     private static SubmittedJob found(LocalRuntime runtime, String job) throws InterruptedException {
-        while (GraphCluster.jobs(runtime).stream().noneMatch(it -> it.id().equals(job))) {
-            Thread.sleep(10);
-        }
+        Await.until(
+                () -> GraphCluster.jobs(runtime).stream().anyMatch(it -> it.id().equals(job)));
         return GraphCluster.find(runtime, job);
     }
 
@@ -211,9 +203,7 @@ class MasterClusterTest {
             lead(runtime, TWO, HookedStores.settings("again"));
             SubmittedJob first = GraphCluster.submit(runtime, job("first", 5).build());
             first.join();
-            while (!Masters.attends(runtime, ONE)) {
-                Thread.sleep(10);
-            }
+            Await.until(() -> Masters.attends(runtime, ONE));
             runtime.kill(TWO);
             GraphCluster.submit(
                             runtime, job("second", 5).execution(Execution.of(1)).build())

@@ -6,6 +6,7 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.NodeMain;
 import dev.hypha.graph.TestPrograms.Held;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
@@ -65,9 +66,7 @@ class OneProcessorJobTest {
                             .source("rmat", Map.of("scale", "6"))
                             .algorithm("held", Map.of())
                             .build());
-            while (!client.spawn(OneProcessorJobTestCalls.computes()).join()) {
-                Thread.sleep(5);
-            }
+            Await.until(() -> client.spawn(OneProcessorJobTestCalls.computes()).join());
             for (int i = 0; i < CALLS; i++) {
                 assertTrue(client.spawn(OneProcessorJobTestCalls.computes()).join());
             }

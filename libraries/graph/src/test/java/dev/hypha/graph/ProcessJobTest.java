@@ -1,7 +1,7 @@
 package dev.hypha.graph;
 
+import static dev.hypha.graph.JobStatuses.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.ClusterNode;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,16 +131,6 @@ class ProcessJobTest {
         GraphalyticsTest.run(GraphJob.of(spec.openSource(), spec.openProgram()).partitions(6))
                 .forEach((vertex, value) -> results.put(vertex, value.toString()));
         return results;
-    }
-
-    private static JobStatus await(SubmittedJob job, Predicate<JobStatus> condition) throws InterruptedException {
-        JobStatus status = job.status();
-        while (!condition.test(status)) {
-            assertFalse(status.state().isEnd(), status::toString);
-            Thread.sleep(1);
-            status = job.status();
-        }
-        return status;
     }
 
     /// After any kill, of whoever worked, drove or led, the result is the one without.

@@ -10,7 +10,7 @@ import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
-import java.io.File;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -216,13 +216,8 @@ class CaDirectoryTest {
     }
 
     private Process issuing(String name) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path").replace("\n", File.pathSeparator),
-                        IssuingProcess.class.getName(),
-                        folder.toString(),
-                        name)
+        return JvmCommand.of(IssuingProcess.class, folder.toString(), name)
+                .builder()
                 .redirectErrorStream(true)
                 .start();
     }

@@ -16,6 +16,7 @@ import dev.hypha.security.authority.Credentials;
 import dev.hypha.security.authority.StuckServer;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -207,9 +208,7 @@ class CertificateRenewerTest {
         BigInteger first = serial();
         now = now.plus(LIFE.multipliedBy(9).dividedBy(10));
         CertificateRenewer renewer = renewer().start();
-        while (serial().equals(first)) {
-            Thread.sleep(20);
-        }
+        Await.until(() -> !serial().equals(first));
         renewer.close();
         renewer.awaitEnd();
     }

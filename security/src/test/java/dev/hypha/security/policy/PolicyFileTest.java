@@ -12,6 +12,7 @@ import dev.hypha.security.Authorizer.Decision;
 import dev.hypha.security.Identity;
 import dev.hypha.security.LogLines;
 import dev.hypha.security.Permission;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,12 +55,6 @@ class PolicyFileTest {
 
     private static boolean mayCall(PolicyAuthorizer authorizer) {
         return authorizer.decide(access(WEB, Permission.CALL, "shop.f")).allowed();
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(5);
-        }
     }
 
     @Test
@@ -197,7 +191,7 @@ class PolicyFileTest {
             Runnable unusedEnd = authorizer.watch(told::countDown);
             write(ALLOW_WEB);
             assertTrue(told.await(10, TimeUnit.SECONDS));
-            await(() -> mayCall(authorizer));
+            Await.until(() -> mayCall(authorizer));
             assertTrue(authorizer.revision() != before);
         }
     }
@@ -214,7 +208,7 @@ class PolicyFileTest {
             assertFalse(mayCall(policy.authorizer()));
             Path fresh = Files.createSymbolicLink(folder.resolve("..data_new"), second.getFileName());
             Files.move(fresh, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            await(() -> mayCall(policy.authorizer()));
+            Await.until(() -> mayCall(policy.authorizer()));
         }
     }
 
@@ -234,7 +228,7 @@ class PolicyFileTest {
             Thread.sleep(200);
             assertTrue(mayCall(authorizer));
             write("rules: []\n");
-            await(() -> !mayCall(authorizer));
+            Await.until(() -> !mayCall(authorizer));
         }
     }
 
@@ -244,7 +238,7 @@ class PolicyFileTest {
         try (LogLines log = new LogLines(PolicyFile.class.getName());
                 PolicyFile _ = PolicyFile.open(file, PolicyAuthorizer.Mode.ENFORCE, Duration.ofMillis(10))) {
             write(ALLOW_WEB.replace("effect", "efect"));
-            await(() -> log.warnings().stream()
+            Await.until(() -> log.warnings().stream()
                     .anyMatch(line -> line.startsWith("HYP-AUTH-004 ")
                             && line.contains("policy.yaml, line 3: 'rules[1].efect' is an unknown key")));
         }

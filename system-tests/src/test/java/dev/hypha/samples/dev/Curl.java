@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /// Sends requests with `curl`, and checks every answer against `docs/openapi.json`.
@@ -62,12 +62,7 @@ final class Curl {
     }
 
     JsonNode await(String path, Predicate<JsonNode> condition) throws Exception {
-        JsonNode answer = get(path);
-        while (!condition.test(answer)) {
-            LockSupport.parkNanos(100_000_000);
-            answer = get(path);
-        }
-        return answer;
+        return Await.value(() -> get(path), condition);
     }
 
     JsonNode expect(int status, String method, String path, String... options) throws Exception {

@@ -3,12 +3,12 @@ package dev.hypha.samples.dev;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.system.SampleJvms;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,9 +45,8 @@ class DevTest {
         }
 
         // A process that has ended has no command, even if nobody has collected its exit code yet.
-        while (workers.stream().anyMatch(each -> each.info().command().isPresent())) {
-            LockSupport.parkNanos(10_000_000);
-        }
+        Await.until(
+                () -> workers.stream().noneMatch(each -> each.info().command().isPresent()));
         assertEquals(List.of(), files(temporary));
     }
 

@@ -12,6 +12,7 @@ import dev.hypha.security.internal.PeerTrust;
 import dev.hypha.security.join.MemberCredentials;
 import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.URI;
@@ -26,7 +27,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -192,21 +192,13 @@ class AuthorityReplacementTest {
     private void awaitCalls() {
         for (AtomicInteger each : counts) {
             int now = each.get();
-            await("calls go on", () -> each.get() > now + 10);
+            Await.until("calls go on", () -> each.get() > now + 10);
         }
         assertEquals(List.of(), failed);
     }
 
     private void awaitAll(String what, Predicate<WatchedMember> condition) {
-        members.forEach((name, member) -> await(name + " " + what, () -> condition.test(member)));
-    }
-
-    /// Until the test's time is over.
-    private static void await(String what, BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertTrue(!Thread.currentThread().isInterrupted(), () -> "still not: " + what);
-            LockSupport.parkNanos(5_000_000);
-        }
+        members.forEach((name, member) -> Await.until(name + " " + what, () -> condition.test(member)));
     }
 
     /// Every node ends the handshake by an alert about the certificate.

@@ -7,6 +7,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.security.Permission;
 import dev.hypha.security.policy.Policy;
+import dev.hypha.testkit.internal.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
@@ -44,9 +45,7 @@ class JobConsoleTest {
             User sam = new User(http, console, "sam");
             String file = "{name: v, program: {name: ticks, sink: bad}}";
             sam.expect(200, "POST", "streams", file);
-            while (!gil.expect(200, "GET", "overview", "").contains("The job v has failed")) {
-                Thread.sleep(100);
-            }
+            Await.until(() -> gil.expect(200, "GET", "overview", "").contains("The job v has failed"));
             assertTrue(gil.expect(200, "GET", "streams/v", "").contains("bad key"));
             gil.expect(403, "POST", "streams", file);
             gil.expect(403, "POST", "stream-check", file);

@@ -11,6 +11,7 @@ import dev.hypha.cli.LiveCluster.Said;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.graph.GraphFunctionsCatalogue;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,10 +69,8 @@ class JobStreamTest {
     }
 
     private static void await(String name, Predicate<JsonNode> condition) throws InterruptedException {
-        for (JsonNode now = status(name); !condition.test(now); now = status(name)) {
-            assertFalse(now.has("failure"), now.toString());
-            Thread.sleep(100);
-        }
+        JsonNode last = Await.value(() -> status(name), now -> condition.test(now) || now.has("failure"));
+        assertTrue(condition.test(last), last::toString);
     }
 
     private static String file(String text) throws IOException {

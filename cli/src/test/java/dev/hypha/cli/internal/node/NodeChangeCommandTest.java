@@ -11,12 +11,12 @@ import dev.hypha.cli.LiveCluster;
 import dev.hypha.cli.LiveCluster.Said;
 import dev.hypha.cli.ShopCalls;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,9 +71,7 @@ class NodeChangeCommandTest {
     /// Waits until a call would go to a node, or to none.
     private static void awaitChosen(Optional<NodeId> node, Placement placement) {
         Call<String> call = ShopCalls.order("never", "4000-1234").on(placement);
-        while (!client.explain(call).chosen().equals(node)) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until(() -> client.explain(call).chosen().equals(node));
     }
 
     @Test
@@ -87,9 +85,7 @@ class NodeChangeCommandTest {
         awaitChosen(Optional.empty(), zone);
         awaitChosen(Optional.of(A), Placement.onNode(A));
         assertTrue(succeed("node", "cordon", "a").out().endsWith("PreferNoSchedule,hypha.dev/cordoned:NoSchedule\n"));
-        while (!succeed("node", "ls").out().contains("hypha.dev/cordoned:NoSchedule")) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until(() -> succeed("node", "ls").out().contains("hypha.dev/cordoned:NoSchedule"));
         Map<String, Object> json =
                 JSON.std.mapFrom(succeed("node", "uncordon", "a", "-o", "json").out());
         assertEquals(

@@ -11,13 +11,13 @@ import dev.hypha.cli.ParcelsCalls;
 import dev.hypha.cli.Shop;
 import dev.hypha.cli.ShopCalls;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,14 +55,14 @@ class NamedTaskTest {
 
     /// Runs a command again until it prints something: calls take their time to arrive.
     private static String until(String text, String... command) {
-        while (true) {
-            Said said = cluster.as("reader", command);
-            assertEquals(0, said.code(), said::toString);
-            if (said.out().contains(text)) {
-                return said.out();
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        return Await.value(
+                        () -> {
+                            Said said = cluster.as("reader", command);
+                            assertEquals(0, said.code(), said::toString);
+                            return said;
+                        },
+                        said -> said.out().contains(text))
+                .out();
     }
 
     private static List<Object> names(String json) throws IOException {

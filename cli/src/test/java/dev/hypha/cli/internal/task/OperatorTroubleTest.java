@@ -14,12 +14,12 @@ import dev.hypha.cli.LiveCluster;
 import dev.hypha.cli.LiveCluster.Said;
 import dev.hypha.cli.ShopCalls;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,13 +132,12 @@ class OperatorTroubleTest {
 
     /// Runs a command again until it prints something: what it shows takes its time.
     private static Said until(String text, String... command) {
-        while (true) {
-            Said said = operator(command);
-            assertEquals(0, said.code(), said::toString);
-            if (said.out().contains(text)) {
-                return said;
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        return Await.value(
+                () -> {
+                    Said said = operator(command);
+                    assertEquals(0, said.code(), said::toString);
+                    return said;
+                },
+                said -> said.out().contains(text));
     }
 }

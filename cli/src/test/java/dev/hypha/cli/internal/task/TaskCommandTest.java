@@ -18,15 +18,15 @@ import dev.hypha.cli.Main;
 import dev.hypha.cli.Shop;
 import dev.hypha.cli.ShopCalls;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.JvmCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,14 +81,13 @@ class TaskCommandTest {
 
     /// Runs a command again until it prints something: what it shows takes its time.
     private static Said until(String text, String... command) {
-        while (true) {
-            Said said = cluster.as("reader", command);
-            assertEquals(0, said.code(), said::toString);
-            if (said.out().contains(text)) {
-                return said;
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        return Await.value(
+                () -> {
+                    Said said = cluster.as("reader", command);
+                    assertEquals(0, said.code(), said::toString);
+                    return said;
+                },
+                said -> said.out().contains(text));
     }
 
     @Test
@@ -255,16 +254,10 @@ class TaskCommandTest {
     /// In a process, as Ctrl-C ends one.
     @Test
     void topShowsThemAgainAndAgain() throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-        words.addAll(List.of(cluster.words("viewer", "top", "--every", "10ms")));
-        Process top = new ProcessBuilder(words).redirectErrorStream(true).start();
+        Process top = JvmCommand.of(Main.class, cluster.words("viewer", "top", "--every", "10ms"))
+                .builder()
+                .redirectErrorStream(true)
+                .start();
         try (BufferedReader screen = top.inputReader(StandardCharsets.UTF_8)) {
             int looks = 0;
             StringBuilder said = new StringBuilder();

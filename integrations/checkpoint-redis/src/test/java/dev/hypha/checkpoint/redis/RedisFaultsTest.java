@@ -10,6 +10,7 @@ import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.testkit.CheckpointServerFaultsContract;
+import dev.hypha.testkit.internal.Await;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,9 +97,7 @@ class RedisFaultsTest extends CheckpointServerFaultsContract {
     /// finds that the client is gone.
     private void awaitMemory() throws InterruptedException {
         try (CheckpointStore store = open("namespace", "memory")) {
-            while (!hasMemory(store)) {
-                Thread.sleep(10);
-            }
+            Await.until(() -> hasMemory(store));
         }
     }
 

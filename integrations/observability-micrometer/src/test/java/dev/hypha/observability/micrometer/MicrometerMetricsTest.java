@@ -10,6 +10,7 @@ import dev.hypha.local.LocalRuntime;
 import dev.hypha.observability.HyphaMetrics;
 import dev.hypha.observability.Metric;
 import dev.hypha.observability.RuntimeMetrics;
+import dev.hypha.testkit.internal.Await;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -31,9 +32,7 @@ class MicrometerMetricsTest {
     }
 
     private void await(double expected, String name, String... tags) throws InterruptedException {
-        while (counter(name, tags) != expected) {
-            Thread.sleep(2);
-        }
+        Await.until(() -> counter(name, tags) == expected);
     }
 
     @Test

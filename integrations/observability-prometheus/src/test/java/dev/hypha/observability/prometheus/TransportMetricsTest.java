@@ -11,6 +11,7 @@ import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
 import java.io.IOException;
@@ -58,12 +59,7 @@ class TransportMetricsTest {
     }
 
     private static Scrape await(PrometheusListener listener, Predicate<Scrape> condition) throws Exception {
-        Scrape scrape = scrape(listener);
-        while (!condition.test(scrape)) {
-            Thread.sleep(2);
-            scrape = scrape(listener);
-        }
-        return scrape;
+        return Await.value(() -> scrape(listener), condition);
     }
 
     /// The one who sends stalls, as the other has no slot for what it sends.

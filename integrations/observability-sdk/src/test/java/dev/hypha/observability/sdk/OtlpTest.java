@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.BufferedReader;
@@ -113,10 +114,8 @@ class OtlpTest {
                     assertEquals("node-1", OtlpReceiver.attribute(execution, "hypha.node.name"));
                     assertEquals("node-1", OtlpReceiver.attribute(nestedAttempt, "hypha.node.name"));
                     assertEquals("node-2", OtlpReceiver.attribute(nested, "hypha.node.name"));
-                    while (receiver.metrics.stream()
-                            .noneMatch(it -> it.getName().equals("hypha.task.ended"))) {
-                        Thread.sleep(2);
-                    }
+                    Await.until(() -> receiver.metrics.stream()
+                            .anyMatch(it -> it.getName().equals("hypha.task.ended")));
                     assertTrue(receiver.metrics.stream()
                             .anyMatch(it -> it.getName().equals("jvm.memory.used")));
                 }

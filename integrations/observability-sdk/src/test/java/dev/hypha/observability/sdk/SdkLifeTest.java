@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +51,7 @@ class SdkLifeTest {
     }
 
     private static void awaitNoneExporting() throws InterruptedException {
-        while (!exporting().isEmpty()) {
-            Thread.sleep(2);
-        }
+        Await.until(() -> exporting().isEmpty());
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import dev.hypha.stream.connect.Generator;
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -33,9 +34,8 @@ class PostgresTrialTest {
             for (int cut = 0; cut < cuts; cut++) {
                 job.resume();
                 proxy.planned.add(List.of(CommitCutter.Cut.values()).get(cut % 3));
-                while (proxy.done.size() == cut && !job.progress().phase().isEnd()) {
-                    Thread.sleep(10);
-                }
+                Await.until(() ->
+                        !(proxy.done.size() == cut && !job.progress().phase().isEnd()));
                 job.pause();
             }
             assertEquals(cuts, proxy.done.size());

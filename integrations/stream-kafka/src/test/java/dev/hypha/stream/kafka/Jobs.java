@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.kafka.Waiting.until;
+import static dev.hypha.testkit.internal.Await.until;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.stream.RunningStream;

@@ -1,7 +1,7 @@
 package dev.hypha.stream.kafka;
 
 import static dev.hypha.stream.Bags.assertSameBag;
-import static dev.hypha.stream.kafka.Waiting.until;
+import static dev.hypha.testkit.internal.Await.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

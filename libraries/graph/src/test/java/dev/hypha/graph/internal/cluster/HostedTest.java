@@ -10,6 +10,7 @@ import dev.hypha.graph.MasterSettings;
 import dev.hypha.graph.SubmittedJob;
 import dev.hypha.jobs.internal.MasterClient;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Await;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,12 +54,8 @@ class HostedTest {
         try (LocalRuntime runtime = twoNodes()) {
             runtime.detach(JobFunctionsCalls.attend(MasterSettings.IN_MEMORY)
                     .on(Placement.onNode(runtime.nodes().getLast().id())));
-            while (new MasterClient(runtime, GraphKind.GRAPH).find().isEmpty()) {
-                Thread.sleep(20);
-            }
-            while (GraphCluster.workers(runtime).size() < 2) {
-                Thread.sleep(20);
-            }
+            Await.until(() -> !new MasterClient(runtime, GraphKind.GRAPH).find().isEmpty());
+            Await.until(() -> GraphCluster.workers(runtime).size() >= 2);
         }
     }
 }
