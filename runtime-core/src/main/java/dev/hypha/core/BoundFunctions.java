@@ -5,7 +5,10 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.internal.DeclaredFunction;
+import dev.hypha.spi.internal.Libraries;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.RuntimeLibrary;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -24,6 +27,7 @@ final class BoundFunctions {
     private final @Nullable Entry[] entries;
     private final NodeId node;
     private final int size;
+    private final Libraries libraries = Libraries.find();
     private final Abilities abilities;
     private final @Nullable FunctionInterceptor interceptor;
 
@@ -43,7 +47,7 @@ final class BoundFunctions {
             while (entries[slot] != null) {
                 slot = (slot + 1) & (entries.length - 1);
             }
-            entries[slot] = new Entry(function, number++, receiver, slowNanos);
+            entries[slot] = new Entry(function, libraries.function(function.name()), number++, receiver, slowNanos);
         }
         this.abilities = Abilities.of(all());
         this.interceptor = (FunctionInterceptor) bindings.get(FunctionInterceptor.class);
@@ -94,6 +98,11 @@ final class BoundFunctions {
                 .toList();
     }
 
+    /// Whether operators' lists show a function and its calls. The node need not have the function.
+    boolean isListed(String function) {
+        return libraries.isListed(function);
+    }
+
     /// The number of functions. They are numbered from 0.
     int size() {
         return size;
@@ -119,6 +128,8 @@ final class BoundFunctions {
         private final FunctionDescriptor<?, ?> descriptor;
         private final int number;
         private final Permission permission;
+        private final boolean needsSlot;
+        private final boolean operation;
         private final @Nullable Object receiver;
         private final long slowNanos;
         private volatile boolean inline;
@@ -126,11 +137,18 @@ final class BoundFunctions {
         private final SlowRuns slowRuns = new SlowRuns();
         private volatile boolean resultRead;
 
-        private Entry(FunctionDescriptor<?, ?> descriptor, int number, @Nullable Object receiver, long slowNanos) {
+        private Entry(
+                FunctionDescriptor<?, ?> descriptor,
+                DeclaredFunction declared,
+                int number,
+                @Nullable Object receiver,
+                long slowNanos) {
             this.id = descriptor.id();
             this.descriptor = descriptor;
             this.number = number;
-            this.permission = Permission.toCall(descriptor.name());
+            this.permission = Permission.valueOf(declared.permission().name());
+            this.needsSlot = declared.needsSlot();
+            this.operation = RuntimeLibrary.isOperation(declared);
             this.receiver = receiver;
             this.slowNanos = slowNanos;
             this.inline = descriptor.traits().nonBlocking()
@@ -154,7 +172,12 @@ final class BoundFunctions {
 
         /// Whether it is one of the runtime's own functions, with which operators inspect or control a node.
         boolean isOperation() {
-            return permission != Permission.CALL;
+            return operation;
+        }
+
+        /// Whether its calls count towards the node's concurrency.
+        boolean needsSlot() {
+            return needsSlot;
         }
 
         @Nullable

@@ -200,6 +200,9 @@ final class CalleeSession implements FrameHandler {
         }
         RemoteExecution execution = new RemoteExecution(
                 this, function.descriptor(), id, sequence, options, arguments, Math.toIntExact(frame.size()));
+        if (!function.needsSlot()) {
+            execution.setBits(Lifecycle.UNGATED);
+        }
         execution.holds(takeShare(id));
         execution.arrived(options.trace());
         executions.put(id, execution);

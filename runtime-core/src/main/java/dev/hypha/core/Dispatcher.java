@@ -99,6 +99,9 @@ final class Dispatcher {
         }
         call.known().restoreHere();
         LocalExecution execution = new LocalExecution(node, call, arguments);
+        if (!function.needsSlot()) {
+            execution.setBits(Lifecycle.UNGATED);
+        }
         if (call.isDone()) {
             return; // its deadline has passed meanwhile
         }

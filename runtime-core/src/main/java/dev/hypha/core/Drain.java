@@ -70,7 +70,7 @@ final class Drain {
         rest.removeIf(Execution::isMoving);
         cut.addAll(rest);
         rest.forEach(Execution::cancel);
-        warn(rest.stream().filter(each -> !each.isUngated()).toList());
+        warn(rest.stream().filter(Execution::isListed).toList());
     }
 
     private void warn(List<Execution> cancelled) {

@@ -51,6 +51,11 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
                 : null;
     }
 
+    /// Whether operators' lists show the call. They do not show their own requests.
+    final boolean isListed() {
+        return node.functions().isListed(function().name());
+    }
+
     // ---- implemented by local and remote executions
 
     /// Returns the arguments, and decodes them on this thread if necessary.

@@ -131,14 +131,13 @@ final class Executions {
 
     /// Starts an operator's request immediately and without any limit, because it must also work on a full node.
     void admitOperation(Execution execution) {
-        execution.setBits(Lifecycle.UNGATED);
         startThread(execution);
     }
 
     /// Requests the resources that the call requires, if any, and then a slot.
     private Gate.Entry enter(Execution execution, Demands demands, int priority) {
         if (demands.resources().isEmpty()) {
-            return gate.enter(execution, priority);
+            return takeSlot(execution, priority);
         }
         @Nullable String missing = reservations.missing(demands);
         if (missing != null) {
@@ -147,12 +146,16 @@ final class Executions {
             return Gate.Entry.SETTLED;
         }
         Gate.Entry entry = reservations.enter(execution, demands, priority);
-        return entry == Gate.Entry.RUN ? gate.enter(execution, priority) : entry;
+        return entry == Gate.Entry.RUN ? takeSlot(execution, priority) : entry;
+    }
+
+    private Gate.Entry takeSlot(Execution execution, int priority) {
+        return execution.isUngated() ? Gate.Entry.RUN : gate.enter(execution, priority);
     }
 
     /// Requests a slot for a call that has waited for resources and now holds them.
     private void reserved(Execution execution) {
-        if (gate.enterQueued(execution, execution.priority()) == Gate.Entry.RUN) {
+        if (execution.isUngated() || gate.enterQueued(execution, execution.priority()) == Gate.Entry.RUN) {
             start(execution);
         } else {
             checkWaiting(execution);

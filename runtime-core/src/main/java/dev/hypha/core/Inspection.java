@@ -59,7 +59,7 @@ public final class Inspection {
             }
         }
         for (SpawnedCall<?> each : node.dispatcher().pending()) {
-            if (!each.isDone() && search.matchesPlacing(each)) {
+            if (!each.isDone() && search.matchesPlacing(each, node.functions())) {
                 total++;
                 add(
                         oldest,
@@ -102,13 +102,13 @@ public final class Inspection {
         }
     }
 
-    /// The functions of this node, except those for operators' requests.
+    /// The functions of this node, except those for operators' requests and those that a library does not list.
     ///
     /// @return the functions, in no particular order
     public List<FunctionInfo> functions() {
         Map<Long, FunctionLoad> loads = loads(FunctionDescriptor::id); // a name may have several signatures
         return node.functions().all().stream()
-                .filter(entry -> !entry.isOperation())
+                .filter(entry -> node.functions().isListed(entry.descriptor().name()))
                 .map(entry -> entry.info(loads.getOrDefault(entry.descriptor().id(), FunctionLoad.NONE)))
                 .toList();
     }
@@ -123,7 +123,7 @@ public final class Inspection {
     private <K> Map<K, FunctionLoad> loads(Function<FunctionDescriptor<?, ?>, K> key) {
         Map<K, FunctionLoad> loads = new HashMap<>();
         for (Execution each : node.executions().all()) {
-            if (Permission.toCall(each.function().name()) == Permission.CALL) {
+            if (each.isListed()) {
                 loads.merge(key.apply(each.function()), FunctionLoad.of(TaskInfo.stateOf(each)), FunctionLoad::plus);
             }
         }
@@ -149,7 +149,7 @@ public final class Inspection {
         node.history()
                 .functions()
                 .forEach((name, ended) -> functions.merge(name, FunctionActivity.of(ended), FunctionActivity::plus));
-        functions.keySet().removeIf(name -> Permission.toCall(name) != Permission.CALL);
+        functions.keySet().removeIf(name -> !node.functions().isListed(name));
         return new NodeActivity(
                 node.executions().gate().slots(),
                 NodeLoad.Machine.now(),

@@ -73,7 +73,7 @@ abstract class Lifecycle implements Cancellation {
     static final int SEEN_RUNNING = 1 << 19;
     /// The function waits for another call.
     static final int BLOCKED = 1 << 20;
-    /// The call is an operator's request. It holds no slot, so that it can also run on a full node.
+    /// The call's function needs no slot, so it also runs on a full node.
     static final int UNGATED = 1 << 21;
     /// The call is one of the [HeldCalls].
     static final int HELD = 1 << 22;

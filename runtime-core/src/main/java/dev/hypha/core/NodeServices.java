@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.BridgeLookup;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -25,8 +26,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The [NodeService]s of one node, and their access to it. Thread safe. Not for applications.
+///
+/// This class gets no further public methods: Hypha's libraries reach a node through an internal bridge.
 public final class NodeServices {
+    static {
+        BridgeLookup.install(runtime -> of(runtime).bridge);
+    }
+
     private final NodeParts node;
+    private final LibraryBridge bridge;
     private final ServiceMetrics metrics = new ServiceMetrics();
     private final Map<Connection, MessagePipe> pipes = new ConcurrentHashMap<>();
     private final Map<NodeId, List<MessagePipe>> pipesByPeer = new ConcurrentHashMap<>();
@@ -67,6 +75,7 @@ public final class NodeServices {
 
     NodeServices(NodeParts node) {
         this.node = node;
+        this.bridge = new LibraryBridge(node);
     }
 
     /// Returns the services of a runtime.

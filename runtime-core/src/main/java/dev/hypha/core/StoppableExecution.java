@@ -165,7 +165,9 @@ abstract class StoppableExecution extends ObservedExecution {
             if (!take(AWAITING_PROCEED)) {
                 return false;
             }
-            node.executions().gate().leave();
+            if (!isUngated()) {
+                node.executions().gate().leave();
+            }
         }
         returnResources();
         return true;

@@ -68,8 +68,8 @@ final class TaskHistory {
     ///
     /// @param failure null for a success
     void ended(Execution execution, @Nullable Failure failure) {
-        if (execution.isUngated()) {
-            return; // a request of an operator
+        if (!execution.isListed()) {
+            return;
         }
         boolean isNotable = execution.runMillis() >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
         if (failure == null && !isNotable && shortTasksLeft <= 0) {

@@ -1,13 +1,13 @@
 package dev.hypha.core;
 
-import dev.hypha.security.Permission;
 import java.util.List;
 
 /// Selects tasks of a node.
 ///
 /// @param function a part of the names of their functions; empty for all
 /// @param states the states that they may have; empty for all
-/// @param operations whether to include operators' requests, such as this query
+/// @param operations whether to include operators' requests, such as this query, and the calls that a library
+///     does not list
 /// @param limit the maximum number of tasks; the oldest ones are returned
 public record TaskQuery(String function, List<TaskInfo.State> states, boolean operations, int limit) {
     /// All of an application's tasks, up to 1000.
@@ -24,15 +24,15 @@ public record TaskQuery(String function, List<TaskInfo.State> states, boolean op
     }
 
     boolean matches(Execution execution) {
-        return matches(execution.function().name()) && matches(TaskInfo.stateOf(execution));
+        return matches(execution.function().name(), execution.node.functions()) && matches(TaskInfo.stateOf(execution));
     }
 
-    boolean matchesPlacing(SpawnedCall<?> spawned) {
-        return matches(spawned.call().function().name()) && matches(TaskInfo.State.PLACING);
+    boolean matchesPlacing(SpawnedCall<?> spawned, BoundFunctions functions) {
+        return matches(spawned.call().function().name(), functions) && matches(TaskInfo.State.PLACING);
     }
 
-    private boolean matches(String name) {
-        return name.contains(function) && (operations || Permission.toCall(name) == Permission.CALL);
+    private boolean matches(String name, BoundFunctions functions) {
+        return name.contains(function) && (operations || functions.isListed(name));
     }
 
     private boolean matches(TaskInfo.State state) {

@@ -22,8 +22,9 @@ public record TaskSearch(TaskQuery query, String name) {
         return query.matches(execution) && isIn(name, execution.name());
     }
 
-    boolean matchesPlacing(SpawnedCall<?> spawned) {
-        return query.matchesPlacing(spawned) && isIn(name, spawned.call().name());
+    boolean matchesPlacing(SpawnedCall<?> spawned, BoundFunctions functions) {
+        return query.matchesPlacing(spawned, functions)
+                && isIn(name, spawned.call().name());
     }
 
     /// Whether the name of a call contains a text. Every call matches an empty text.

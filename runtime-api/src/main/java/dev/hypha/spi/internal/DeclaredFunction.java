@@ -1,0 +1,39 @@
+package dev.hypha.spi.internal;
+
+/// How a node treats the calls of a function. The three properties are independent of each other.
+///
+/// @param name the function's name
+/// @param permission what a caller needs
+/// @param needsSlot whether a call counts towards `concurrency`. Otherwise it starts also on a full node, and the
+///     library must limit such calls itself. A node that drains or is fenced refuses them like any other
+/// @param listed whether `hypha task ls`, `hypha fn ls` and the console show the function and its calls
+public record DeclaredFunction(String name, Needs permission, boolean needsSlot, boolean listed) {
+    /// The permissions of `dev.hypha.security.Permission`, which this module cannot see.
+    public enum Needs {
+        CALL,
+        CANCEL,
+        DRAIN,
+        ADMINISTER,
+        READ_STATE
+    }
+
+    /// A function that is treated like those of applications.
+    public static DeclaredFunction named(String name) {
+        return new DeclaredFunction(name, Needs.CALL, true, true);
+    }
+
+    /// The same function with another permission.
+    public DeclaredFunction needing(Needs other) {
+        return new DeclaredFunction(name, other, needsSlot, listed);
+    }
+
+    /// The same function, whose calls take no slot.
+    public DeclaredFunction withoutSlot() {
+        return new DeclaredFunction(name, permission, false, listed);
+    }
+
+    /// The same function, which operators' lists leave out.
+    public DeclaredFunction unlisted() {
+        return new DeclaredFunction(name, permission, needsSlot, false);
+    }
+}

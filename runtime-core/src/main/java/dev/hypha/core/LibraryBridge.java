@@ -1,0 +1,71 @@
+package dev.hypha.core;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.security.SecurityProvider;
+import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.transport.PeerInfo;
+import java.util.Map;
+import java.util.Optional;
+
+/// The [NodeBridge] of one node. It is in this package so that it can reach all parts of the node.
+final class LibraryBridge implements NodeBridge {
+    private final NodeParts node;
+
+    LibraryBridge(NodeParts node) {
+        this.node = node;
+    }
+
+    @Override
+    public DistributedRuntime runtime() {
+        return node.runtime();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return node.services().environment().settings();
+    }
+
+    @Override
+    public SecurityProvider security() {
+        return node.services().environment().security();
+    }
+
+    @Override
+    public String listenHost() {
+        return node.services().environment().listenHost();
+    }
+
+    @Override
+    public String advertisedHost() {
+        return node.services().environment().advertisedHost();
+    }
+
+    @Override
+    public ServiceMetrics metrics() {
+        return node.services().metrics();
+    }
+
+    @Override
+    public <S> S service(String name, Class<S> type) {
+        return type.cast(node.services().get(name));
+    }
+
+    @Override
+    public Optional<String> denial(Permission permission, Identity caller, String function) {
+        return node.services().denial(permission, caller, function);
+    }
+
+    @Override
+    public Map<NodeId, PeerInfo> peers() {
+        return node.services().peers();
+    }
+
+    @Override
+    public boolean send(String service, NodeId to, byte[] message) {
+        return node.services().send(service, to, message);
+    }
+}

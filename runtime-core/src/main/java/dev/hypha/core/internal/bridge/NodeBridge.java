@@ -1,0 +1,63 @@
+package dev.hypha.core.internal.bridge;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.security.SecurityProvider;
+import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.transport.PeerInfo;
+import java.util.Map;
+import java.util.Optional;
+
+/// A library's access to one node. What a library needs of a node is added here: a method of the public
+/// `NodeServices` could never change again. Thread safe.
+public interface NodeBridge {
+    /// Returns the bridge to the node of a runtime.
+    ///
+    /// @param runtime one of Hypha's runtimes; of a local one, the first node counts
+    /// @return the same object on each call
+    /// @throws IllegalArgumentException if the runtime is not Hypha's own
+    static NodeBridge of(DistributedRuntime runtime) {
+        return BridgeLookup.find(runtime);
+    }
+
+    /// The runtime of the node, as its calls see it.
+    DistributedRuntime runtime();
+
+    /// The checked values of the configured sections by key, such as `coordination.folder`.
+    Map<String, String> settings();
+
+    /// What secures the node's connections.
+    SecurityProvider security();
+
+    /// The address at which the node listens.
+    String listenHost();
+
+    /// The address at which other nodes reach it.
+    String advertisedHost();
+
+    /// Where libraries put their measurements.
+    ServiceMetrics metrics();
+
+    /// Returns a `NodeService` of the node, and starts it if necessary.
+    ///
+    /// @throws IllegalStateException if its artifact is missing, or the node is closed
+    <S> S service(String name, Class<S> type);
+
+    /// Asks the node's policy, and counts a denial.
+    ///
+    /// @param function the name that the policy's rules match
+    /// @return the message of the denial, or empty if the access is allowed
+    Optional<String> denial(Permission permission, Identity caller, String function);
+
+    /// A snapshot of the connected nodes and clients that can exchange messages.
+    Map<NodeId, PeerInfo> peers();
+
+    /// Sends a message to the same service on another node, without waiting. Messages to one node arrive in order,
+    /// unless a connection closes.
+    ///
+    /// @param message not empty; must not be changed afterwards
+    /// @return false if there is no connection, or too much is queued; true does not guarantee arrival
+    boolean send(String service, NodeId to, byte[] message);
+}
