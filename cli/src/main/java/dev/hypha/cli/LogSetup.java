@@ -17,6 +17,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.hypha.cluster.CommandLog;
 import dev.hypha.cluster.LogFormat;
 import dev.hypha.core.internal.logback.TaskLogAppender;
+import dev.hypha.spi.internal.Libraries;
+import dev.hypha.spi.internal.Library;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
@@ -106,10 +108,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         root.detachAndStopAllAppenders();
         root.addAppender(console);
         root.setLevel(level);
-        // Ratis logs each setting and each failed heartbeat. Coordination reports what needs attention itself.
-        context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
-        // Kafka's clients log their whole configuration, and each attempt to connect.
-        context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
+        for (Library library : Libraries.find().all()) {
+            for (String logger : library.quietLoggers()) {
+                context.getLogger(logger).setLevel(Level.ERROR);
+            }
+        }
         TaskLogAppender.addTo(context);
     }
 

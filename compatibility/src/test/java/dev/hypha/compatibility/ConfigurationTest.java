@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.compatibility.Program.Running;
+import dev.hypha.spi.internal.DeclaredKey;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -30,8 +31,8 @@ class ConfigurationTest {
     @MethodSource("states")
     void everyKeyIsThereWithItsDefaultAndVariable(ReleasedState state) throws Exception {
         try (URLClassLoader loader = state.loader()) {
-            Map<String, String> then = ReleasedState.within(loader, () -> keys(loader));
-            Map<String, String> now = keys(getClass().getClassLoader());
+            Map<String, String> then = ReleasedState.within(loader, () -> keys(releasedKeys(loader)));
+            Map<String, String> now = keys(todaysKeys());
             now.keySet().retainAll(then.keySet());
 
             assertTrue(then.size() > 40, () -> "the comparison is blind: it saw " + then);
@@ -84,11 +85,31 @@ class ConfigurationTest {
         }
     }
 
+    /// A release has its keys in one enum, or joins them as today's code does.
+    private static List<?> releasedKeys(URLClassLoader loader) throws ReflectiveOperationException {
+        return loader.findResource("dev/hypha/cluster/ConfigKeys.class") != null
+                ? joinedKeys(loader)
+                : List.of(Class.forName("dev.hypha.cluster.ConfigKey", true, loader)
+                        .getEnumConstants());
+    }
+
+    /// The keys of the runtime and of all libraries.
+    static List<DeclaredKey> todaysKeys() throws ReflectiveOperationException {
+        return joinedKeys(ConfigurationTest.class.getClassLoader()).stream()
+                .map(DeclaredKey.class::cast)
+                .toList();
+    }
+
+    private static List<?> joinedKeys(ClassLoader loader) throws ReflectiveOperationException {
+        Method all = loader.loadClass("dev.hypha.cluster.ConfigKeys").getDeclaredMethod("all");
+        all.setAccessible(true);
+        return (List<?>) all.invoke(null);
+    }
+
     /// The properties of each key: the environment variable, the default, and whether it is a list or a map.
-    private static Map<String, String> keys(ClassLoader loader) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("dev.hypha.cluster.ConfigKey", true, loader);
+    private static Map<String, String> keys(List<?> declared) throws ReflectiveOperationException {
         Map<String, String> keys = new TreeMap<>();
-        for (Object key : type.getEnumConstants()) {
+        for (Object key : declared) {
             keys.put(
                     ask(key, "text"),
                     "%s, by default '%s', list: %s, map: %s"

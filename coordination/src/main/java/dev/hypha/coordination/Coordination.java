@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
 import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,8 @@ public interface Coordination {
     /// @param runtime a local runtime, or a worker or client of a cluster
     /// @return an object that needs no closing
     static Coordination of(DistributedRuntime runtime) {
-        return (Coordination) ((Supplier<?>) NodeServices.of(runtime).get("coordination")).get();
+        return (Coordination)
+                NodeBridge.of(runtime).service("coordination", Supplier.class).get();
     }
 
     /// Returns the coordination of the node on which the current call runs.
@@ -48,12 +50,8 @@ public interface Coordination {
     /// @param runtime the node
     /// @return false without coordination, and with the single-node engine
     static boolean isReplicated(DistributedRuntime runtime) {
-        return runtime instanceof NodeServices.Owner owner
-                && !"single"
-                        .equals(owner.services()
-                                .environment()
-                                .settings()
-                                .getOrDefault("coordination.algorithm", "single"));
+        return runtime instanceof NodeServices.Owner
+                && !"single".equals(NodeBridge.of(runtime).settings().getOrDefault("coordination.algorithm", "single"));
     }
 
     /// Returns the registers of a space. Several types may share a space under different keys.

@@ -17,9 +17,12 @@ import static dev.hypha.observability.Metric.Kind.GAUGE;
 import static dev.hypha.observability.Metric.Kind.HISTOGRAM;
 import static dev.hypha.observability.Metric.Kind.UP_DOWN_COUNTER;
 
+import dev.hypha.spi.internal.DeclaredMetric;
+import dev.hypha.spi.internal.Libraries;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// All metrics of nodes; each has a description. `docs/observability.md` has them as a table, which a test compares
 /// with this class.
@@ -287,12 +290,10 @@ public final class HyphaMetrics {
             "Days until the node's certificate expires; negative after it has expired.",
             NODE);
 
-    static final List<Metric> OF_SERVICES = MetricsOfServices.declare();
-
     private HyphaMetrics() {}
 
     @SafeVarargs
-    static Metric metric(
+    private static Metric metric(
             String name, Metric.Kind kind, String unit, String description, AttributeKey<String>... attributes) {
         List<AttributeKey<?>> keys = new ArrayList<>();
         for (AttributeKey<String> each : attributes) {
@@ -303,10 +304,26 @@ public final class HyphaMetrics {
         return made;
     }
 
-    /// All metrics of nodes, without those of the JVM.
+    /// The metrics that the services of a node provide by name, as the libraries on the class path declare them.
+    static List<Metric> ofServices() {
+        return Libraries.find().metrics().stream().map(HyphaMetrics::of).toList();
+    }
+
+    private static Metric of(DeclaredMetric declared) {
+        Metric.Kind kind = switch (declared.kind()) {
+            case COUNTER -> COUNTER;
+            case GAUGE -> GAUGE;
+            case HISTOGRAM -> HISTOGRAM;
+        };
+        List<AttributeKey<?>> keys = new ArrayList<>(List.of(NODE));
+        declared.attribute().map(AttributeKey::stringKey).ifPresent(keys::add);
+        return new Metric(declared.name(), kind, declared.unit(), declared.description(), keys);
+    }
+
+    /// All metrics of nodes, with those of the libraries on the class path, and without those of the JVM.
     ///
     /// @return the metrics, in the order of the documentation
     public static List<Metric> all() {
-        return List.copyOf(METRICS);
+        return Stream.concat(METRICS.stream(), ofServices().stream()).toList();
     }
 }

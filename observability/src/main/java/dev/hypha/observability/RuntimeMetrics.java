@@ -64,7 +64,7 @@ public final class RuntimeMetrics implements RuntimeListener, AutoCloseable {
         registerCalls();
         registerNode();
         registerTransport();
-        HyphaMetrics.OF_SERVICES.forEach(this::registerOfService);
+        HyphaMetrics.ofServices().forEach(this::registerOfService);
     }
 
     /// Creates a listener that reports to a provider.

@@ -14,6 +14,7 @@ import dev.hypha.security.tls.CredentialSource;
 import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsOptions;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of a configuration file and its environment; `docs/configuration.md` lists the keys.
@@ -190,8 +192,7 @@ public record ClusterConfig(
             Map<String, String> forServices = new HashMap<>(settings);
             forServices
                     .keySet()
-                    .removeIf(
-                            key -> !key.startsWith(CoordinationReader.PREFIX) && !key.startsWith(RolloutReader.PREFIX));
+                    .removeIf(key -> !key.startsWith(CoordinationReader.PREFIX) && !ConfigKeys.isOfLibrary(key));
             return forServices;
         }
     }
@@ -270,7 +271,7 @@ public record ClusterConfig(
     public static ClusterConfig load(Path file, Map<String, String> environment) {
         Settings settings = new Settings();
         readFile(file, settings);
-        readEnvironment(environment, settings, ConfigKey.values());
+        readEnvironment(environment, settings, ConfigKeys.all());
         ClusterConfig config = ConfigReader.read(settings);
         UnknownVariables.warn(environment, config);
         return config;
@@ -303,8 +304,13 @@ public record ClusterConfig(
 
     /// @param keys the keys whose variables are read
     static void readEnvironment(Map<String, String> environment, Settings settings, ConfigKey... keys) {
+        readEnvironment(
+                environment, settings, Stream.of(keys).map(ConfigKey::declared).toList());
+    }
+
+    static void readEnvironment(Map<String, String> environment, Settings settings, List<DeclaredKey> keys) {
         settings.useVariables(environment);
-        for (ConfigKey key : keys) {
+        for (DeclaredKey key : keys) {
             String value = Typed.clean(environment.getOrDefault(key.variable(), ""));
             if (!value.isEmpty()) {
                 settings.put(key.text(), List.of(value), "environment variable " + key.variable());

@@ -85,13 +85,13 @@ final class ConfigReader {
 
     private Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
-        settings.named(ConfigKey.LABELS).forEach((name, setting) -> labels.put(name, setting.single()));
+        settings.named(ConfigKey.LABELS.declared()).forEach((name, setting) -> labels.put(name, setting.single()));
         return labels;
     }
 
     private Map<String, Long> resources() {
         Map<String, Long> resources = new LinkedHashMap<>();
-        settings.named(ConfigKey.RESOURCES).forEach((name, setting) -> {
+        settings.named(ConfigKey.RESOURCES.declared()).forEach((name, setting) -> {
             try {
                 long amount = Long.parseLong(setting.single().replace("_", ""));
                 if (amount >= 0) {
@@ -181,14 +181,14 @@ final class ConfigReader {
         optional(ConfigKey.APPLICATION_VERSION, "a text", text -> text)
                 .filter(text -> !text.isEmpty())
                 .ifPresent(text -> said.put(ConfigKey.APPLICATION_VERSION.text(), text));
-        settings.named(ConfigKey.SETTINGS)
+        settings.named(ConfigKey.SETTINGS.declared())
                 .forEach((name, setting) -> said.put(Observing.SETTINGS + name, setting.single()));
         List<String> contextKeys = list(ConfigKey.LOG_CONTEXT_KEYS, "keys of the MDC, such as requestId", key -> key);
         if (!contextKeys.isEmpty()) {
             said.put(ConfigKey.LOG_CONTEXT_KEYS.text(), String.join(",", contextKeys));
         }
         said.putAll(CoordinationReader.read(settings));
-        said.putAll(RolloutReader.read(settings));
+        said.putAll(SectionReader.readAll(settings));
         return new Observing(said);
     }
 
@@ -243,11 +243,15 @@ final class ConfigReader {
     // ---- one kind of value each
 
     boolean flag(ConfigKey key) {
-        return value(key, "true or false", text -> switch (Typed.word(text)) {
+        return value(key, "true or false", ConfigReader::truth);
+    }
+
+    static boolean truth(String text) {
+        return switch (Typed.word(text)) {
             case "true" -> true;
             case "false" -> false;
             default -> throw new IllegalArgumentException("not a truth value");
-        });
+        };
     }
 
     private <E extends Enum<E>> E oneOf(ConfigKey key, Class<E> type) {
@@ -324,7 +328,7 @@ final class ConfigReader {
                         .toList();
     }
 
-    private <T> Optional<T> parse(Setting setting, String text, String allowed, Function<String, T> parser) {
+    <T> Optional<T> parse(Setting setting, String text, String allowed, Function<String, T> parser) {
         try {
             return Optional.of(parser.apply(text));
         } catch (IllegalArgumentException e) {

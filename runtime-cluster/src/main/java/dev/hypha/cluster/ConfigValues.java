@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.DeclaredKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,12 @@ public final class ConfigValues {
     /// Starts without values.
     public ConfigValues() {}
 
-    /// All keys that `docs/configuration.md` lists.
+    /// All keys that `docs/configuration.md` lists, and those of further libraries on the class path.
     ///
     /// @return a new map with the shape of each key
     public static Map<String, Shape> keys() {
         Map<String, Shape> keys = new LinkedHashMap<>();
-        for (ConfigKey key : ConfigKey.values()) {
+        for (DeclaredKey key : ConfigKeys.all()) {
             keys.put(key.text(), key.isMap() ? Shape.MAP : key.isList() ? Shape.LIST : Shape.SINGLE);
         }
         return keys;

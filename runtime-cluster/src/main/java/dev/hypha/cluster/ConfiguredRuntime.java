@@ -2,6 +2,7 @@ package dev.hypha.cluster;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.core.NodeServices;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
@@ -73,18 +74,27 @@ public final class ConfiguredRuntime implements RuntimeProvider {
             });
         }
         change.accept(builder);
-        return withRollouts(builder.start(), config);
+        return withLibraries(builder.start(), config);
     }
 
-    /// Passes the section `rollout` to the first node. Coordination stays in memory.
-    private static LocalRuntime withRollouts(LocalRuntime runtime, ClusterConfig config) {
+    /// Passes the sections of libraries to all nodes, and starts their services on the first. Coordination stays in
+    /// memory.
+    private static LocalRuntime withLibraries(LocalRuntime runtime, ClusterConfig config) {
         Map<String, String> settings = new HashMap<>(config.observation().forServices());
-        settings.keySet().removeIf(key -> !key.startsWith(RolloutReader.PREFIX));
+        settings.keySet().removeIf(key -> key.startsWith(CoordinationReader.PREFIX));
         if (!settings.isEmpty()) {
+            // not `configured()`, which would also start coordination, whose jar a library need not have
+            List<String> sections = settings.keySet().stream()
+                    .map(key -> key.substring(0, key.indexOf('.')))
+                    .distinct()
+                    .sorted()
+                    .toList();
             settings.putAll(runtime.services().environment().settings());
-            runtime.services().configure(NodeServices.Environment.local(settings));
             try {
-                runtime.services().configured().forEach(each -> each.ready(runtime));
+                for (NodeInfo node : runtime.nodes()) {
+                    NodeServices.of(runtime.node(node.id())).configure(NodeServices.Environment.local(settings));
+                }
+                sections.forEach(name -> runtime.services().get(name).ready(runtime));
             } catch (RuntimeException e) {
                 runtime.close();
                 throw e;

@@ -16,12 +16,14 @@ import static dev.hypha.cluster.ConfigKey.COORDINATION_REPLICAS;
 import static dev.hypha.cluster.ConfigKey.COORDINATION_SNAPSHOT_BYTES;
 
 import dev.hypha.NodeId;
+import dev.hypha.spi.internal.EngineLibrary;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -92,11 +94,24 @@ final class CoordinationReader {
                                 + " nodes, but the algorithm single runs on one; name one, or use raft");
             }
         } else {
-            readReplicated();
+            Optional<EngineLibrary> engine = ConfigKeys.engine(algorithm);
+            readFounders(engine.map(EngineLibrary::needsMembers).orElse(true));
+            readReplicated(engine.map(EngineLibrary::needsFolder).orElse(true));
+            readEngine(algorithm, engine);
         }
     }
 
-    private void readReplicated() {
+    private void readEngine(String algorithm, Optional<EngineLibrary> engine) {
+        List<Settings.Setting> own = settings.ofLibraries(PREFIX + algorithm + ".");
+        for (Settings.Setting each : settings.ofLibraries(PREFIX)) {
+            if (!own.contains(each)) {
+                settings.problem("004", each.place(), "has no effect with the algorithm " + algorithm + "; remove it");
+            }
+        }
+        engine.ifPresent(declared -> values.putAll(SectionReader.read(declared, settings)));
+    }
+
+    private void readFounders(boolean needed) {
         if (has(COORDINATION_MEMBERS) && has(COORDINATION_EXPECT)) {
             refuse(COORDINATION_EXPECT, "is for nodes that find each other; remove it, or remove coordination.members");
         } else if (has(COORDINATION_EXPECT)) {
@@ -105,13 +120,18 @@ final class CoordinationReader {
                             "the number of nodes that start the cluster",
                             CoordinationReader::count)
                     .ifPresent(count -> put(COORDINATION_EXPECT, count));
+        } else if (!needed && !has(COORDINATION_MEMBERS)) {
+            put(COORDINATION_EXPECT, 1);
         } else if (!values.containsKey(COORDINATION_MEMBERS.text())) {
             refuse(
                     COORDINATION_ALGORITHM,
                     "needs coordination.members, the names of the nodes that keep the state,"
                             + " or coordination.expect, their number");
         }
-        if (!has(COORDINATION_FOLDER)) {
+    }
+
+    private void readReplicated(boolean needsFolder) {
+        if (needsFolder && !has(COORDINATION_FOLDER)) {
             refuse(COORDINATION_ALGORITHM, "needs coordination.folder, a folder of this node that survives restarts");
         }
         reader.optional(COORDINATION_FOLDER, "the path of a folder", settings::path)
@@ -150,6 +170,7 @@ final class CoordinationReader {
                 refuse(key, why);
             }
         }
+        settings.ofLibraries(PREFIX).forEach(each -> settings.problem("004", each.place(), why));
     }
 
     /// Notes a problem if the key is set.

@@ -214,7 +214,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (config != null) {
             ClusterConfig.readFile(config, settings);
         }
-        ClusterConfig.readEnvironment(environment, settings, ConfigKey.values());
+        ClusterConfig.readEnvironment(environment, settings, ConfigKeys.all());
         readFlags(settings);
         ClusterConfig read;
         try {

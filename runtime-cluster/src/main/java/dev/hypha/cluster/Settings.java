@@ -1,11 +1,13 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.TypedPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The values by key from several sources, and all their problems. Later sources override earlier ones.
@@ -33,15 +35,16 @@ final class Settings {
     /// @param values its texts
     /// @param place where it was found
     void put(String path, List<String> values, String place) {
-        if (ConfigKey.of(path).isEmpty()) {
+        Optional<DeclaredKey> known = ConfigKeys.of(path);
+        if (known.isEmpty()) {
             problem(
                     "001",
                     place,
                     "is an unknown key; did you mean '"
-                            + ConfigKey.nearest(path).text() + "'?");
+                            + ConfigKeys.nearest(path).text() + "'?");
             return;
         }
-        ConfigKey key = ConfigKey.of(path).orElseThrow();
+        DeclaredKey key = known.get();
         if (values.stream().anyMatch(String::isBlank) || (values.isEmpty() && !key.isList())) {
             problem("002", place, "has no value; give it one, or remove it");
             return;
@@ -57,8 +60,8 @@ final class Settings {
         }
     }
 
-    private void putNamed(ConfigKey key, List<String> values, String place) {
-        String example = key == ConfigKey.RESOURCES ? "gpu=2" : "zone=eu-1";
+    private void putNamed(DeclaredKey key, List<String> values, String place) {
+        String example = key.text().equals(ConfigKey.RESOURCES.text()) ? "gpu=2" : "zone=eu-1";
         for (String each : split(values)) {
             int equals = each.indexOf('=');
             if (equals < 1) {
@@ -83,11 +86,28 @@ final class Settings {
     /// Returns the entry of a key, or null.
     @Nullable
     Setting get(ConfigKey key) {
-        return byPath.get(key.text());
+        return get(key.text());
+    }
+
+    /// Returns the entry at a path, or null.
+    @Nullable
+    Setting get(String path) {
+        return byPath.get(path);
+    }
+
+    /// Returns the entries of libraries whose paths have a prefix, in the order in which they were added.
+    List<Setting> ofLibraries(String prefix) {
+        List<Setting> found = new ArrayList<>();
+        for (Map.Entry<String, Setting> each : byPath.entrySet()) {
+            if (each.getKey().startsWith(prefix) && ConfigKey.of(each.getKey()).isEmpty()) {
+                found.add(each.getValue());
+            }
+        }
+        return found;
     }
 
     /// Returns the entries of the names that follow a key, in the order in which they were added.
-    Map<String, Setting> named(ConfigKey key) {
+    Map<String, Setting> named(DeclaredKey key) {
         Map<String, Setting> named = new LinkedHashMap<>();
         byPath.forEach((path, setting) -> key.nameIn(path).ifPresent(name -> named.put(name, setting)));
         return named;

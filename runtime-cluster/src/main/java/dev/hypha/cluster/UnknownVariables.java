@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,17 +42,18 @@ final class UnknownVariables {
         known.addAll(config.settings().values());
         known.addAll(environment.values()); // as that of HYPHA_CHECKPOINT_PASSWORD_VARIABLE
         known.add(HOME);
-        Arrays.stream(ConfigKey.values()).map(ConfigKey::variable).forEach(known::add);
+        Arrays.stream(ConfigKey.values()).map(key -> key.declared().variable()).forEach(known::add);
         List<String> problems = new ArrayList<>();
         new TreeMap<>(environment).forEach((name, value) -> {
-            if (name.toUpperCase(Locale.ROOT).startsWith(ConfigKey.VARIABLE_PREFIX)
+            if (name.toUpperCase(Locale.ROOT).startsWith(DeclaredKey.VARIABLE_PREFIX)
                     && !value.isBlank()
                     && !known.contains(name)
-                    && !OF_A_SERVICE.matcher(name + "=" + value).matches()) {
-                String path = name.substring(ConfigKey.VARIABLE_PREFIX.length());
+                    && !OF_A_SERVICE.matcher(name + "=" + value).matches()
+                    && ConfigKeys.all().stream().noneMatch(key -> key.variable().equals(name))) {
+                String path = name.substring(DeclaredKey.VARIABLE_PREFIX.length());
                 problems.add(
                         "HYP-CONF-001 environment variable " + name + " is not a setting and is ignored; did you mean "
-                                + ConfigKey.nearest(path).variable() + "?");
+                                + ConfigKeys.nearest(path).variable() + "?");
             }
         });
         return problems;

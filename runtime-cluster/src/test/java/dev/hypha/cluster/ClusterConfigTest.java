@@ -20,6 +20,7 @@ import dev.hypha.local.LocalTransport;
 import dev.hypha.security.join.Enrolment;
 import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.security.tls.CredentialPaths;
+import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The settings that a configuration file and its environment give.
@@ -300,8 +301,8 @@ class ClusterConfigTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void documentListsEveryKey(ConfigKey key) throws IOException {
+    @MethodSource("dev.hypha.cluster.ConfigKeys#all")
+    void documentListsEveryKey(DeclaredKey key) throws IOException {
         String row = Files.readAllLines(Path.of("..", "docs", "configuration.md")).stream()
                 .filter(line -> line.startsWith("| `" + key.text() + "` |"))
                 .findAny()

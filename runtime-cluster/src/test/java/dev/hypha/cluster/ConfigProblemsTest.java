@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.internal.DeclaredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Files and variables that are refused, each with a message that says why.
 class ConfigProblemsTest {
@@ -32,26 +34,18 @@ class ConfigProblemsTest {
         return assertThrows(ConfigException.class, () -> load(name, text)).getMessage();
     }
 
+    /// The keys for which not any text is valid.
+    static Stream<DeclaredKey> strictKeys() {
+        return ConfigKeys.all().stream()
+                .filter(key -> key.kind() != DeclaredKey.Kind.PATH)
+                .filter(key -> !key.text()
+                        .matches("cluster|application-version|log.context-keys|checkpoint.(?!store).*"
+                                + "|coordination.algorithm|rollout.allow"));
+    }
+
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.MATCH_NONE,
-            names = {
-                "CLUSTER",
-                "APPLICATION_VERSION",
-                "LOG_CONTEXT_KEYS",
-                "SECURITY_POLICY",
-                "CERTIFICATE",
-                "KEY",
-                "KEY_PASSPHRASE_FILE",
-                "TRUST",
-                "CRL",
-                "SECURITY_DIRECTORY",
-                "JOIN_TOKEN_FILE",
-                "CHECKPOINT_(?!STORE).*",
-                "COORDINATION_(ALGORITHM|FOLDER)",
-                "ROLLOUT_(ALLOW|TOKEN_FILE)"
-            }) // any text is valid
-    void badVariableIsNamed(ConfigKey key) throws IOException {
+    @MethodSource("strictKeys")
+    void badVariableIsNamed(DeclaredKey key) throws IOException {
         Path file = file(
                 "valid.yaml",
                 "coordination: {algorithm: raft, expect: 3, folder: raft}\nrollout: {drive: true}\ncheckpoint: {store: memory}");

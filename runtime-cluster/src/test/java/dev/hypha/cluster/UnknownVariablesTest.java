@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.internal.DeclaredKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class UnknownVariablesTest {
     /// The variables that Kubernetes sets for services named `hypha` and `hypha-workers`. The latter has a
@@ -63,8 +64,8 @@ class UnknownVariablesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void noSettingLooksLikeWhatKubernetesSays(ConfigKey key) {
+    @MethodSource("dev.hypha.cluster.ConfigKeys#all")
+    void noSettingLooksLikeWhatKubernetesSays(DeclaredKey key) {
         assertTrue(!key.variable().matches("HYPHA_(.*_)?(SERVICE_HOST|SERVICE_PORT.*|PORT|PORT_\\d.*)"));
     }
 

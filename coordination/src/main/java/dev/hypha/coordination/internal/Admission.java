@@ -4,13 +4,13 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Spaces;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Permission;
 import dev.hypha.transport.PeerInfo;
 import java.util.Optional;
 
 /// Decides which requests of a peer are answered. With certificates, only nodes can claim that they run calls.
-record Admission(NodeServices node) {
+record Admission(NodeBridge node) {
     private static final String PREFIX = "dev.hypha.coordination.";
 
     /// Returns why a request is refused, or empty.

@@ -21,6 +21,7 @@ import dev.hypha.coordination.internal.server.SingleServer;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
@@ -65,7 +66,7 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
 
         @Override
         public NodeService start(NodeServices node) {
-            CoordinationService service = new CoordinationService(node);
+            CoordinationService service = new CoordinationService(NodeBridge.of(node.runtime()));
             Thread.ofPlatform()
                     .daemon()
                     .name("hypha-coordination-ticker")
@@ -75,8 +76,8 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         }
     }
 
-    private CoordinationService(NodeServices node) {
-        CoordinationSettings settings = new CoordinationSettings(node.environment());
+    private CoordinationService(NodeBridge node) {
+        CoordinationSettings settings = new CoordinationSettings(node);
         Set<NodeId> members = settings.members();
         admission = new Admission(node);
         exchange = new Exchange(node, this::answer);

@@ -5,6 +5,7 @@ import dev.hypha.security.SecurityProvider;
 import dev.hypha.transport.Endpoint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +29,7 @@ public interface EngineContext {
     /// The folder for the engine's files.
     ///
     /// @return a folder that only this member uses
+    /// @throws IllegalStateException if the engine has declared that it needs none, and none is configured
     Path folder();
 
     /// Where the engine listens.
@@ -59,6 +61,14 @@ public interface EngineContext {
     ///
     /// @return `coordination.snapshot-bytes`
     long snapshotBytes();
+
+    /// The values of the engine's own keys, `coordination.ALGORITHM.*`. They are checked and include the defaults;
+    /// durations are in ISO 8601.
+    ///
+    /// @return by the rest of their keys: `x` for `coordination.raft.x`
+    default Map<String, String> settings() {
+        return Map.of();
+    }
 
     /// Asks another member for its [Group#term], over the node's own connections.
     ///

@@ -3,6 +3,7 @@ package dev.hypha.rollout;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 
 /// Connects rollouts to the configuration and the lifetime of a node. Applications do not use it.
 public final class RolloutProvider implements NodeService.Provider {
@@ -17,6 +18,6 @@ public final class RolloutProvider implements NodeService.Provider {
     @Override
     public NodeService start(NodeServices node) {
         Coordination unusedButStartedFirst = Coordination.of(node.runtime()); // so that it ends after the driver
-        return new RolloutService(node);
+        return new RolloutService(NodeBridge.of(node.runtime()));
     }
 }

@@ -4,7 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.core.NodeService;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,16 +19,16 @@ final class RolloutService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutDriver.class);
     private static final String SETTINGS = "rollout.settings.";
 
-    private final NodeServices node;
+    private final NodeBridge node;
     private final DriverMetrics metrics = new DriverMetrics();
     private final AtomicReference<@Nullable RolloutDriver> driver = new AtomicReference<>();
 
-    RolloutService(NodeServices node) {
+    RolloutService(NodeBridge node) {
         this.node = node;
     }
 
     static RolloutService of(DistributedRuntime runtime) {
-        return (RolloutService) NodeServices.of(runtime).get(Ledger.SPACE);
+        return NodeBridge.of(runtime).service(Ledger.SPACE, RolloutService.class);
     }
 
     Optional<RolloutDriver> driver() {
@@ -54,7 +54,7 @@ final class RolloutService implements NodeService {
     @Override
     public void ready(DistributedRuntime runtime) {
         RolloutDriver.Builder builder = RolloutDriver.builder(runtime);
-        node.environment().settings().forEach((key, value) -> {
+        node.settings().forEach((key, value) -> {
             switch (key) {
                 case "rollout.allow" ->
                     Stream.of(value.split(",")).filter(each -> !each.isEmpty()).forEach(builder::allow);

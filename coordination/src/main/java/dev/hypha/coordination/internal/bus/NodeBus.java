@@ -14,7 +14,7 @@ import dev.hypha.coordination.internal.net.Message;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Spaces;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ public final class NodeBus implements EventBus {
         }
     }
 
-    public NodeBus(NodeServices node, Exchange exchange, Background background) {
+    public NodeBus(NodeBridge node, Exchange exchange, Background background) {
         this.exchange = exchange;
         this.background = background;
         this.table = new SubscriberTable(node, exchange);

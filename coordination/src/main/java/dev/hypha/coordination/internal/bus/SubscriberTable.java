@@ -6,7 +6,7 @@ import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Reply.Subscriber;
 import dev.hypha.coordination.internal.net.Request;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Permission;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class SubscriberTable {
     /// After this time the policy is asked again about a client that was not allowed to publish.
     private static final long BARRED_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private final NodeServices node;
+    private final NodeBridge node;
     private final Exchange exchange;
     private final Map<Long, Subscriber> own = new LinkedHashMap<>();
     private final Map<NodeId, Heard> heard = new TreeMap<>();
@@ -58,7 +58,7 @@ final class SubscriberTable {
 
     private record Heard(PeerInfo from, Reply.Subscribers subscribers) {}
 
-    SubscriberTable(NodeServices node, Exchange exchange) {
+    SubscriberTable(NodeBridge node, Exchange exchange) {
         this.node = node;
         this.exchange = exchange;
     }

@@ -1,7 +1,7 @@
 package dev.hypha.coordination.internal.net;
 
 import dev.hypha.NodeId;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.Collection;
@@ -20,7 +20,7 @@ public final class Exchange {
     /// The name of the service.
     public static final String SERVICE = "coordination";
 
-    private final NodeServices node;
+    private final NodeBridge node;
     private final NodeId self;
     private final Function<Request, CompletableFuture<Reply>> local;
     private final AtomicLong ids = new AtomicLong(ThreadLocalRandom.current().nextLong(1L << 48));
@@ -30,7 +30,7 @@ public final class Exchange {
     private record Pending(NodeId to, long deadline, CompletableFuture<Reply> reply) {}
 
     /// Creates an exchange that passes requests for its own node to `local`.
-    public Exchange(NodeServices node, Function<Request, CompletableFuture<Reply>> local) {
+    public Exchange(NodeBridge node, Function<Request, CompletableFuture<Reply>> local) {
         this.node = node;
         this.self = node.runtime().self().id();
         this.local = local;

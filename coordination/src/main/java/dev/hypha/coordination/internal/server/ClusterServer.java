@@ -12,7 +12,7 @@ import dev.hypha.coordination.internal.state.Spaces;
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
 import dev.hypha.coordination.spi.GroupState;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.spi.internal.NodeLog;
 import java.security.SecureRandom;
@@ -70,11 +70,13 @@ public final class ClusterServer implements Server {
     private long troubleAt = System.nanoTime();
 
     /// Opens the folder, and starts the engine.
-    public ClusterServer(NodeServices node, Exchange exchange, Directory directory) {
-        settings = new CoordinationSettings(node.environment());
+    public ClusterServer(NodeBridge node, Exchange exchange, Directory directory) {
+        settings = new CoordinationSettings(node);
         metrics = node.metrics();
         self = exchange.self();
-        MemberFolder folder = MemberFolder.open(settings.folder(), self);
+        MemberFolder folder = settings.folder()
+                .map(path -> MemberFolder.open(path, self))
+                .orElseGet(() -> MemberFolder.inMemory(self));
         ConsensusEngine engine;
         try {
             folder.content().charter().ifPresent(this::checkGroups);

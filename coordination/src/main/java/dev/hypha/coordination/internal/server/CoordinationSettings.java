@@ -2,17 +2,18 @@ package dev.hypha.coordination.internal.server;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.transport.Endpoint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The section `coordination` of the configuration. The runtime has checked it and filled in the defaults.
-public record CoordinationSettings(NodeServices.Environment environment) {
+public record CoordinationSettings(NodeBridge node) {
 
     public String algorithm() {
         return find("algorithm").orElse("none");
@@ -26,12 +27,12 @@ public record CoordinationSettings(NodeServices.Environment environment) {
     }
 
     /// Whether a node keeps state. All others are clients of those that do.
-    public boolean isServer(NodeInfo node) {
+    public boolean isServer(NodeInfo self) {
         return !algorithm().equals("none")
                 && (members().isEmpty()
-                        ? node.runsCalls()
-                        : members().contains(node.id())
-                                && (node.runsCalls() || algorithm().equals("single")));
+                        ? self.runsCalls()
+                        : members().contains(self.id())
+                                && (self.runsCalls() || algorithm().equals("single")));
     }
 
     /// Also known on nodes without the section.
@@ -43,18 +44,28 @@ public record CoordinationSettings(NodeServices.Environment environment) {
         return members().isEmpty() ? number("expect") : members().size();
     }
 
-    Path folder() {
-        return Path.of(find("folder").orElseThrow());
+    /// Empty if the engine needs none.
+    Optional<Path> folder() {
+        return find("folder").map(Path::of);
+    }
+
+    /// The values of the engine's own keys, by the rest of their keys.
+    Map<String, String> ofEngine() {
+        String prefix = "coordination." + algorithm() + ".";
+        return node.settings().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(prefix))
+                .collect(Collectors.toUnmodifiableMap(
+                        each -> each.getKey().substring(prefix.length()), Map.Entry::getValue));
     }
 
     Endpoint.Tcp listen() {
-        return endpoint("listen").orElseGet(() -> new Endpoint.Tcp(environment.listenHost(), 0));
+        return endpoint("listen").orElseGet(() -> new Endpoint.Tcp(node.listenHost(), 0));
     }
 
     Endpoint.Tcp advertise() {
         return endpoint("advertise")
                 .or(() -> endpoint("listen").filter(own -> !own.host().matches("[0.:\\[\\]]+")))
-                .orElseGet(() -> new Endpoint.Tcp(environment.advertisedHost(), 0));
+                .orElseGet(() -> new Endpoint.Tcp(node.advertisedHost(), 0));
     }
 
     int number(String key) {
@@ -70,6 +81,6 @@ public record CoordinationSettings(NodeServices.Environment environment) {
     }
 
     private Optional<String> find(String key) {
-        return Optional.ofNullable(environment.settings().get("coordination." + key));
+        return Optional.ofNullable(node.settings().get("coordination." + key));
     }
 }

@@ -28,16 +28,17 @@ import java.util.zip.CRC32C;
 /// The file `member` in a node's folder: its id, the charter, and the groups that it must have.
 ///
 /// It lies outside the engine's files, so that their loss is noticed. If it is lost itself, the node gets a new id
-/// and a new folder for the engine.
+/// and a new folder for the engine. So does a node without a folder at each start.
 public final class MemberFolder implements AutoCloseable {
     private static final RecordCodec<Content> CODEC = new RecordCodec<>(Content.class);
 
-    private final Path folder;
-    private final FileChannel lock;
+    private final Optional<Locked> locked;
     private volatile Content content;
 
     /// The content of the file, which is followed by its CRC-32C.
     public record Content(String member, Optional<Charter> charter, Map<Integer, Duty> groups) {}
+
+    private record Locked(Path folder, FileChannel lock) {}
 
     /// Why a member has a replica.
     public enum Duty {
@@ -49,10 +50,19 @@ public final class MemberFolder implements AutoCloseable {
         JOINED
     }
 
-    private MemberFolder(Path folder, FileChannel lock, Content content) {
-        this.folder = folder;
-        this.lock = lock;
+    private MemberFolder(Optional<Locked> locked, Content content) {
+        this.locked = locked;
         this.content = content;
+    }
+
+    /// Keeps the content only in memory, for an engine that needs no folder.
+    static MemberFolder inMemory(NodeId node) {
+        return new MemberFolder(Optional.empty(), newMember(node));
+    }
+
+    private static Content newMember(NodeId node) {
+        return new Content(
+                node + "~" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()), Optional.empty(), Map.of());
     }
 
     static MemberFolder open(Path folder, NodeId node) {
@@ -64,7 +74,7 @@ public final class MemberFolder implements AutoCloseable {
                 if (lock.tryLock() == null) {
                     throw new OverlappingFileLockException();
                 }
-                return new MemberFolder(folder, lock, read(folder, node));
+                return new MemberFolder(Optional.of(new Locked(folder, lock)), read(folder, node));
             } catch (IOException | RuntimeException e) {
                 lock.close();
                 throw e;
@@ -79,8 +89,7 @@ public final class MemberFolder implements AutoCloseable {
     private static Content read(Path folder, NodeId node) throws IOException {
         Path file = folder.resolve("member");
         if (Files.notExists(file)) {
-            Content fresh = new Content(
-                    node + "~" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()), Optional.empty(), Map.of());
+            Content fresh = newMember(node);
             write(folder, fresh);
             return fresh;
         }
@@ -140,20 +149,21 @@ public final class MemberFolder implements AutoCloseable {
         return content;
     }
 
-    Path engineFolder() {
-        return folder.resolve(content.member());
+    Optional<Path> engineFolder() {
+        return locked.map(it -> it.folder().resolve(content.member()));
     }
 
     synchronized void update(Charter charter, Consumer<Map<Integer, Duty>> change) {
         Map<Integer, Duty> groups = new TreeMap<>(content.groups());
         change.accept(groups);
         Content next = new Content(content.member(), Optional.of(charter), groups);
-        try {
-            if (!next.equals(content)) {
+        if (locked.isPresent() && !next.equals(content)) {
+            Path folder = locked.get().folder();
+            try {
                 write(folder, next);
+            } catch (IOException e) {
+                throw refusal(folder, "cannot be written: " + FileTrouble.of(e));
             }
-        } catch (IOException e) {
-            throw refusal(folder, "cannot be written: " + FileTrouble.of(e));
         }
         content = next;
     }
@@ -161,7 +171,9 @@ public final class MemberFolder implements AutoCloseable {
     @Override
     public void close() {
         try {
-            lock.close();
+            if (locked.isPresent()) {
+                locked.get().lock().close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,53 +10,66 @@ import dev.hypha.spi.internal.Services;
 import dev.hypha.transport.Endpoint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// The [EngineContext] of a node.
-record NodeContext(String member, Path folder, CoordinationSettings settings, Exchange exchange)
+record NodeContext(String member, Optional<Path> engineFolder, CoordinationSettings configured, Exchange exchange)
         implements EngineContext {
 
     /// Starts the engine of the configured algorithm.
     ConsensusEngine startEngine() {
         return Services.load(ConsensusEngine.Provider.class).stream()
-                .filter(each -> each.algorithm().equals(settings.algorithm()))
+                .filter(each -> each.algorithm().equals(configured.algorithm()))
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalArgumentException(
-                                "HYP-CONF-004 coordination.algorithm is '" + settings.algorithm()
+                                "HYP-CONF-004 coordination.algorithm is '" + configured.algorithm()
                                         + "', but no such engine is on the class path; use none, single, or raft with dev.hypha:coordination-ratis"))
                 .start(this);
     }
 
     @Override
+    public Path folder() {
+        return engineFolder.orElseThrow(() -> new IllegalStateException("HYP-CONF-004 the engine of the algorithm "
+                + configured.algorithm() + " uses a folder although it declares none; set coordination.folder"));
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return configured.ofEngine();
+    }
+
+    @Override
     public Endpoint.Tcp listen() {
-        return settings.listen();
+        return configured.listen();
     }
 
     @Override
     public Endpoint.Tcp advertise() {
-        return settings.advertise();
+        return configured.advertise();
     }
 
     @Override
     public SecurityProvider security() {
-        return settings.environment().security();
+        return configured.node().security();
     }
 
     @Override
     public Duration electionTimeout() {
-        return settings.duration("election-timeout");
+        return configured.duration("election-timeout");
     }
 
     @Override
     public int batchSize() {
-        return settings.number("batch-size");
+        return configured.number("batch-size");
     }
 
     @Override
     public long snapshotBytes() {
-        return settings.number("snapshot-bytes");
+        return configured.number("snapshot-bytes");
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.hypha.stream.internal.cluster;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.stream.StreamProgress;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class DriverMetrics {
     }
 
     static DriverMetrics of(DistributedRuntime node) {
-        return BY_NODE.computeIfAbsent(NodeServices.of(node).metrics(), DriverMetrics::new);
+        return BY_NODE.computeIfAbsent(NodeBridge.of(node).metrics(), DriverMetrics::new);
     }
 
     private static long age(Instant time) {

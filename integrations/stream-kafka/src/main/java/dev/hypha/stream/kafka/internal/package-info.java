@@ -1,0 +1,5 @@
+/// What Kafka's connector declares to a node. It is not an API.
+@NullMarked
+package dev.hypha.stream.kafka.internal;
+
+import org.jspecify.annotations.NullMarked;
