@@ -1,0 +1,184 @@
+package dev.hypha.guestbook;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.cluster.ConfigException;
+import dev.hypha.cluster.ConfigValues;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `hypha node` and `hypha console` get all parts of a library from its jar. They run in processes of their own, which
+/// have that jar and no other class of the tests.
+@Timeout(120)
+class GuestbookTest {
+    private static final List<Process> PROCESSES = new ArrayList<>();
+
+    @TempDir
+    private static Path folder;
+
+    private static URI metrics;
+    private static URI console;
+
+    @BeforeAll
+    @Timeout(120)
+    static void startNodeAndConsole() throws Exception {
+        String classPath = classPathWithJar();
+        String endpoint = "unix:" + folder.resolve("node");
+        Path policy = Files.writeString(folder.resolve("policy.yaml"), """
+                rules:
+                  - name: all-but-administration
+                    effect: allow
+                    principals: ["*"]
+                    permissions: [call, read-state]
+                    functions: ["*"]
+                """);
+        Path file = Files.writeString(folder.resolve("node.yaml"), """
+                node: a
+                metrics.listen: 127.0.0.1:0
+                guestbook:
+                  title: Visitors
+                """);
+        Process node = hypha(classPath, "node", "--config=" + file, "--listen=" + endpoint, "--policy=" + policy);
+        Process web = hypha(classPath, "console", "--listen=127.0.0.1:0", "--peer=" + endpoint, "--connect-timeout=2m");
+        metrics = awaitAddress(node, "http://\\S+/metrics");
+        console = awaitAddress(web, "http://\\S+#token=\\S+");
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        for (Process each : PROCESSES) {
+            each.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void theFileAndTheVariableReachTheServiceAndItsMetricIsExported() throws Exception {
+        for (String name : List.of("Ada", "Grace", "Edsger")) {
+            post("guestbook", "{\"name\":\"" + name + "\"}");
+        }
+        assertEquals("{\"title\":\"Visitors\",\"names\":[\"Grace\",\"Edsger\"]}", get("api/v1/guestbook"));
+        assertContains(
+                "hypha_guestbook_signatures_total{hypha_node_name=\"a\"} 3.0", send(HttpRequest.newBuilder(metrics)));
+    }
+
+    @Test
+    void theRightToCallAllFunctionsDoesNotIncludeOneThatDeclaresAnotherPermission() throws Exception {
+        assertContains("may not use the permission administer", post("guestbook/clear", ""));
+    }
+
+    @Test
+    void theConsoleHasItsScreen() throws Exception {
+        assertContains("\"Guestbook\"", get("api/v1/session"));
+        assertContains("useApi(\"guestbook\")", get("pages/guestbook.js"));
+    }
+
+    @Test
+    void withoutTheJarItsKeysAreUnknown() {
+        ConfigValues values = new ConfigValues().put("guestbook.title", "Visitors", "the title");
+        assertContains(
+                "HYP-CONF-001",
+                assertThrows(ConfigException.class, () -> values.read(Map.of())).getMessage());
+    }
+
+    private static String classPathWithJar() throws Exception {
+        Path classes = Path.of(GuestbookTest.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        String jar = folder.resolve("guestbook.jar").toString();
+        String[] arguments = {
+            "cf",
+            jar,
+            "-C",
+            classes.toString(),
+            "dev/hypha/guestbook",
+            "-C",
+            classes.resolve("guestbook").toString(),
+            "META-INF"
+        };
+        assertEquals(0, ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments));
+        Stream<String> product = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !Path.of(entry).equals(classes));
+        return String.join(
+                File.pathSeparator, Stream.concat(product, Stream.of(jar)).toList());
+    }
+
+    private static Process hypha(String classPath, String... command) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath,
+                "dev.hypha.cli.Main"));
+        words.addAll(List.of(command));
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().put("HYPHA_GUESTBOOK_CAPACITY", "2");
+        PROCESSES.add(builder.start());
+        return PROCESSES.getLast();
+    }
+
+    private static URI awaitAddress(Process process, String pattern) throws IOException {
+        StringBuilder said = new StringBuilder();
+        BufferedReader lines = process.inputReader(UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            said.append(line).append('\n');
+            Matcher address = Pattern.compile(pattern).matcher(line);
+            if (address.find()) {
+                return URI.create(address.group());
+            }
+        }
+        throw new AssertionError("the process has ended: " + said);
+    }
+
+    private static String get(String path) throws Exception {
+        return send(request(path));
+    }
+
+    private static String post(String route, String json) throws Exception {
+        return send(request("api/v1/" + route)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(json)));
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(console.resolve(path))
+                .header("Authorization", "Bearer " + console.getFragment().substring("token=".length()));
+    }
+
+    private static String send(HttpRequest.Builder request) throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request.build(), BodyHandlers.ofString()).body().strip();
+        }
+    }
+
+    private static void assertContains(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+}
