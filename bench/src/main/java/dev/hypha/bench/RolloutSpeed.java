@@ -14,8 +14,8 @@ import dev.hypha.rollout.Rollout;
 import dev.hypha.rollout.RolloutDriver;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.rollout.internal.AllowList;
+import dev.hypha.rollout.internal.ExtensionRegistry;
 import dev.hypha.rollout.internal.HealthPoll;
-import dev.hypha.rollout.internal.Parts;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.text.Options;
 import java.io.IOException;
@@ -160,7 +160,8 @@ public final class RolloutSpeed {
                 .start();
         String base = server.inputReader().readLine();
         try (LocalRuntime runtime = LocalRuntime.start();
-                Parts parts = new Parts(runtime, new AllowList(List.of(base)), Optional.empty())) {
+                ExtensionRegistry parts =
+                        new ExtensionRegistry(runtime, new AllowList(List.of(base)), Optional.empty())) {
             HealthPoll poll = parts.createPoll(new Options(
                             "health",
                             Map.of(

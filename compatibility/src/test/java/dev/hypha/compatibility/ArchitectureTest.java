@@ -23,7 +23,8 @@ class ArchitectureTest {
             # These packages exist to be shared, without becoming an API.
             spi.internal: *
             yaml.internal: *
-            jobs.internal: cli graph graph-console stream
+            jobs.internal: cli graph graph-console stream stream-console
+            core.internal.bridge: *
             placement.internal: runtime-core
             testkit.internal: testkit testkit-cluster
 

@@ -34,8 +34,9 @@ class PostgresTrialTest {
             for (int cut = 0; cut < cuts; cut++) {
                 job.resume();
                 proxy.planned.add(List.of(CommitCutter.Cut.values()).get(cut % 3));
+                int before = cut;
                 Await.until(() ->
-                        !(proxy.done.size() == cut && !job.progress().phase().isEnd()));
+                        proxy.done.size() > before || job.progress().phase().isEnd());
                 job.pause();
             }
             assertEquals(cuts, proxy.done.size());

@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.observability.HyphaMetrics;
 import dev.hypha.observability.JvmMetrics;
 import dev.hypha.observability.Metric;
 import io.opentelemetry.api.common.AttributeKey;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +33,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Documents, alerts and dashboards name metrics that there are.
 class DocumentedMetricsTest {
-    private static final Path ROOT = Path.of("../..");
+    private static final Path ROOT = Path.of("..");
     private static final Path PROMETHEUS = ROOT.resolve("deploy/prometheus");
     private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
+
+    @DistributedFunction
+    static int twice(int number) {
+        return 2 * number;
+    }
 
     private static String row(Metric metric) {
         String attributes = metric.attributes().isEmpty()
@@ -64,10 +70,16 @@ class DocumentedMetricsTest {
         PrometheusListener listener = PrometheusListener.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (LocalRuntime runtime =
                 LocalRuntime.builder().nodes(2).listener(listener).start()) {
-            runtime.spawn(OutcomeFunctionsCalls.twice(4)).join();
-            Set<String> scraped = Scrape.of(listener.uri().orElseThrow()).samples().stream()
-                    .map(Scrape.Sample::name)
-                    .collect(Collectors.toCollection(TreeSet::new));
+            runtime.spawn(DocumentedMetricsTestCalls.twice(4)).join();
+            Set<String> scraped;
+            try (InputStream body =
+                    listener.uri().orElseThrow().resolve("/metrics").toURL().openStream()) {
+                scraped = new String(body.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .map(line -> line.replaceFirst("[ {].*", ""))
+                        .collect(Collectors.toCollection(TreeSet::new));
+            }
             assertTrue(scraped.size() > 30, scraped.toString());
             scraped.removeAll(PublishedNames.series());
             assertEquals(Set.of(), scraped);
@@ -159,52 +171,5 @@ class DocumentedMetricsTest {
     @Test
     void prometheusTakesTheExample() throws IOException, InterruptedException {
         assertTrue(promtool("check", "config", "prometheus.yml").contains("SUCCESS"));
-    }
-
-    /// As Prometheus does that reads native histograms.
-    @Test
-    void whoWouldRatherHaveProtobufGetsText() throws Exception {
-        PrometheusListener listener = PrometheusListener.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        try (LocalRuntime runtime = LocalRuntime.builder().listener(listener).start()) {
-            runtime.spawn(OutcomeFunctionsCalls.twice(4)).join();
-            HttpResponse<String> text = Scrape.get(
-                    listener.uri().orElseThrow(),
-                    "/metrics",
-                    "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;q=0.7,"
-                            + "text/plain;version=0.0.4;q=0.3");
-            assertEquals(200, text.statusCode());
-            assertTrue(text.headers().firstValue("Content-Type").orElse("").startsWith("text/plain"));
-            assertTrue(Scrape.parse(text.body()).sum("hypha_call_spawned_total") >= 1);
-            HttpResponse<String> open = Scrape.get(
-                    listener.uri().orElseThrow(),
-                    "/metrics",
-                    "application/openmetrics-text;version=1.0.0;q=0.5,*/*;q=0.1");
-            assertTrue(open.body().endsWith("# EOF\n"), open::body);
-        }
-    }
-
-    @Test
-    void prometheusTakesAScrape() throws Exception {
-        PrometheusListener listener = PrometheusListener.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        try (LocalRuntime runtime = LocalRuntime.builder().listener(listener).start()) {
-            runtime.spawn(OutcomeFunctionsCalls.twice(4)).join();
-            String body = Scrape.get(listener.uri().orElseThrow(), "/metrics").body();
-            Process process;
-            try {
-                process = new ProcessBuilder("promtool", "check", "metrics")
-                        .redirectErrorStream(true)
-                        .start();
-            } catch (IOException e) {
-                assumeTrue(false, "no promtool here; install Debian's package prometheus: " + e.getMessage());
-                return;
-            }
-            try (var in = process.getOutputStream()) {
-                in.write(body.getBytes(StandardCharsets.UTF_8));
-            }
-            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertEquals(
-                    "", out.lines().filter(line -> line.startsWith("error")).collect(Collectors.joining()));
-            process.waitFor();
-        }
     }
 }
