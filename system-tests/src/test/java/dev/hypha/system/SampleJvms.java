@@ -1,6 +1,5 @@
 package dev.hypha.system;
 
-import dev.hypha.samples.workers.Program;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.SharedClasses;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.hypha.cli.internal.job;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.JobWish;
-import dev.hypha.jobs.internal.JobException;
 import dev.hypha.spi.Catalogue;
 import java.nio.file.Path;
 import java.time.Instant;
