@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Makes the JVMs that the samples start themselves ([Program]) as lean as those of [JvmCommand], with one archive of
+/// Makes the JVMs that the samples start themselves (`Program`) as lean as those of [JvmCommand], with one archive of
 /// classes for all. The full forms of trials keep the settings that users have.
 public final class SampleJvms implements BeforeAllCallback {
     @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// What `hypha job` needs of one kind of job. [JobCommand#KINDS] lists the kinds.
 ///
-/// Methods throw the exceptions of the kind's library. If the master is the reason, their cause is a [JobException].
+/// Methods throw the exceptions of the kind's library. If the master is the reason, their cause is a `JobException`.
 interface JobCommands {
     /// The value of the JSON field `kind`, such as `graph`.
     String kind();
