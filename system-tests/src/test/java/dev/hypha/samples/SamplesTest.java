@@ -9,7 +9,6 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.system.SampleJvms;
-import dev.hypha.testkit.internal.JvmCommand;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -46,7 +45,7 @@ class SamplesTest {
 
     @Test
     void rolloutFailsInTheThirdWaveAndIsTakenBack() throws Exception {
-        String printed = JvmCommand.of(Samples.class, "rollout").start().endsWith(0);
+        String printed = SampleJvms.start(Samples.class, "rollout").endsWith(0);
         assertTrue(
                 printed.contains("2 of 3 healthy at poll 3") && printed.contains("12 of 12 configurations are changed"),
                 printed);
@@ -55,7 +54,7 @@ class SamplesTest {
     @Test
     @Timeout(300)
     void locksLosesNoUpdate() throws Exception {
-        String printed = JvmCommand.of(Samples.class, "locks").start().endsWith(0);
+        String printed = SampleJvms.start(Samples.class, "locks").endsWith(0);
         assertTrue(printed.contains("is paused") && printed.contains("expected 60, reached 60"), printed);
     }
 

@@ -1,5 +1,7 @@
 package dev.hypha.system;
 
+import dev.hypha.samples.workers.Program;
+import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.SharedClasses;
 import java.io.IOException;
@@ -9,9 +11,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Makes the JVMs that the samples start themselves (`Program`) as lean as those of [JvmCommand], with one archive of
+/// Makes the JVMs that the samples start themselves ([Program]) as lean as those of [JvmCommand], with one archive of
 /// classes for all. The full forms of trials keep the settings that users have.
 public final class SampleJvms implements BeforeAllCallback {
+    /// Starts a sample, which hands these settings on to its workers.
+    public static ChildJvm start(Class<?> sample, String... arguments) throws IOException {
+        return ChildJvm.start(new ProcessBuilder(Program.of(sample).command(arguments)).redirectErrorStream(true));
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
         if (Boolean.getBoolean("hypha.trial")) {

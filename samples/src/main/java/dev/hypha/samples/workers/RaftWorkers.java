@@ -1,6 +1,7 @@
 package dev.hypha.samples.workers;
 
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.core.NodeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,8 @@ public final class RaftWorkers implements AutoCloseable {
                 .client()
                 .peers(workers.endpoints())
                 .connectTimeout(Duration.ofMinutes(1))
+                // A call for one worker waits until that has restarted, which takes long on a busy machine.
+                .options(NodeOptions.DEFAULT.withPlacementTimeout(Duration.ofMinutes(2)))
                 .start();
     }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.spi.OutcomeKind;
 import dev.hypha.system.SampleJvms;
-import dev.hypha.testkit.internal.JvmCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +25,7 @@ class OutcomesTest {
 
     @Test
     void whatNodesCountIsWhatBecameOfTheCalls() throws Exception {
-        String said = JvmCommand.of(Quickstart.class, "--outcomes").start().endsWith(0) + "\n";
+        String said = SampleJvms.start(Quickstart.class, "--outcomes").endsWith(0) + "\n";
         assertTrue(said.startsWith("Metrics:  worker-1 "), said);
         Matcher row = ROW.matcher(said);
         for (OutcomeKind kind : OutcomeKind.all()) {

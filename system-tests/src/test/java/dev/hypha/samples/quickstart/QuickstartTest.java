@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.system.SampleJvms;
-import dev.hypha.testkit.internal.JvmCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +30,8 @@ class QuickstartTest {
     @Test
     void workersAndSingleThreadAgree() throws Exception {
         writeText(20);
-        String said = JvmCommand.of(Quickstart.class, "--input", directory.toString(), "--shard-kb", "64", "--top", "3")
-                .start()
+        String said = SampleJvms.start(
+                        Quickstart.class, "--input", directory.toString(), "--shard-kb", "64", "--top", "3")
                 .endsWith(0);
         assertTrue(said.contains("Equal: "), said);
         assertTrue(said.contains("worker-3="), said);
