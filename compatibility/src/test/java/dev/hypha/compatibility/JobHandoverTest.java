@@ -72,7 +72,21 @@ class JobHandoverTest {
                 ChildJvm two = staying.nodeBeside(one, 1)) {
             String[] place = {"--peer", two.endpoint(), "--cluster", "shop"};
             until(commands, place, leaving.name() + "-1", "node", "ls");
-            Commands.run(commands, place, "job", "submit", "--detach", job.toString());
+            // In a process, because the command checks the job, and so needs the algorithm.
+            staying.run(
+                            "dev.hypha.cli.Main",
+                            List.of(
+                                    "job",
+                                    "submit",
+                                    "--detach",
+                                    job.toString(),
+                                    "--peer",
+                                    two.endpoint(),
+                                    "--cluster",
+                                    "shop",
+                                    "--connect-timeout",
+                                    "2m"))
+                    .endsWith(0);
             until(commands, place, "checkpoint of superstep", "job", "status", name);
             one.terminateAndWait();
             String status = until(commands, place, "state ", "job", "status", name);
