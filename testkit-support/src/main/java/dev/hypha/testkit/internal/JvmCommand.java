@@ -17,11 +17,7 @@ import java.util.stream.Stream;
 /// quick compiler and the serial collector, and maps the classes that earlier ones have loaded ([SharedClasses]).
 public final class JvmCommand {
     /// The options of every such JVM.
-    public static final List<String> LEAN = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC");
+    public static final List<String> LEAN = leanOptions();
 
     private final String main;
     private final List<String> arguments;
@@ -32,6 +28,19 @@ public final class JvmCommand {
     private JvmCommand(String main, List<String> arguments) {
         this.main = main;
         this.arguments = arguments;
+    }
+
+    private static List<String> leanOptions() {
+        List<String> options = new ArrayList<>(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-XX:TieredStopAtLevel=1"));
+        // The user's options may choose a collector too, and two are an error.
+        if (Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
+                .noneMatch(System.getenv()::containsKey)) {
+            options.add("-XX:+UseSerialGC");
+        }
+        return List.copyOf(options);
     }
 
     /// The command that runs a class, with the class path of this JVM.
