@@ -3,6 +3,7 @@ package dev.hypha.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.testkit.internal.Await;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,9 +19,7 @@ class UndeclaredMetricTest {
             metrics.record("shop.wait", 1);
             metrics.record("shop.wait", 2);
             new ServiceMetrics().record(NodeHealth.METRIC, 1);
-            while (log.with("HYP-OBS-002").size() < 3) {
-                Thread.sleep(1); // another thread writes the lines
-            }
+            Await.until(() -> log.with("HYP-OBS-002").size() >= 3); // another thread writes the lines
 
             assertEquals(
                     List.of(
