@@ -187,6 +187,11 @@ public final class Membership {
         if (row != null && row.status() == Status.DEAD) {
             sender.ping(node, 0);
         }
+        // After a partition, the verdict would otherwise break the new connection, and the calls on it.
+        @Nullable Suspicion suspicion = row == null ? null : row.suspicion();
+        if (suspicion != null) {
+            suspicion.reconnected();
+        }
     }
 
     private void describe(Member member) {

@@ -16,6 +16,7 @@ final class Suspicion {
     private long startMillis;
     private int calls;
     private long calledAtMillis;
+    private boolean reconnected;
 
     Suspicion(NodeId claimer, long nowMillis, long minMillis, long maxMillis, int confirmationsAsked) {
         this.minMillis = minMillis;
@@ -63,6 +64,15 @@ final class Suspicion {
     void called(long nowMillis) {
         calls++;
         calledAtMillis = nowMillis;
+    }
+
+    /// Lets this node ask the suspect again, because the earlier calls had no connection to take. This counts once,
+    /// so that a process that can only connect is still declared dead.
+    void reconnected() {
+        if (!reconnected) {
+            reconnected = true;
+            calls = 0;
+        }
     }
 
     /// Extends the time by a pause in which this node itself did not run, and lets this node ask the

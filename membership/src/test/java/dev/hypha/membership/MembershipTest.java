@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
 /// Single nodes, event by event. Simulations with the testkit test how many nodes behave together.
@@ -116,6 +117,30 @@ class MembershipTest {
         b.on(new Event.Reached(A), 1_000);
         b.on(new Event.Tick(), 1_000 + MembershipOptions.DEFAULT.joinJitterMillis());
         assertEquals(List.of(A), b.receivers);
+    }
+
+    @Test
+    void suspectThatConnectsJustBeforeItsVerdictIsAskedAgainButOnlyOnce() {
+        long verdict = millisOfVerdict(_ -> false);
+        long afterOneConnection = millisOfVerdict(now -> now == verdict - 10);
+        assertTrue(afterOneConnection > verdict + MembershipOptions.DEFAULT.probeIntervalMillis());
+        assertEquals(afterOneConnection, millisOfVerdict(now -> now >= verdict - 10));
+    }
+
+    /// The virtual time at which a node declares a silent one dead, which connects at the given times.
+    private static long millisOfVerdict(LongPredicate connects) {
+        Driver b = first();
+        b.on(new Event.Received(A, joining(1, 0).sent.remove()), 0);
+        for (long now = 0; now < 120_000; now += 10) {
+            if (connects.test(now)) {
+                b.on(new Event.Reached(A), now);
+            }
+            b.on(new Event.Tick(), now);
+            if (b.state(A) == ClusterNode.State.DEAD) {
+                return now;
+            }
+        }
+        throw new AssertionError("no verdict");
     }
 
     @Test

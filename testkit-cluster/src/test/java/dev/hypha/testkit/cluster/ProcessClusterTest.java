@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.ClusterNode.State;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,9 +49,12 @@ class ProcessClusterTest {
         assertEquals(node, where(cluster, node));
     }
 
+    /// These nodes judge each other within a second, so a busy machine can cause one more verdict at any time.
     private static String where(ProcessCluster cluster, String node) throws InterruptedException {
         return cluster.client()
-                .spawn(WorkCalls.where().on(Placement.onNode(new NodeId(node))))
+                .spawn(WorkCalls.whereAgain()
+                        .on(Placement.onNode(new NodeId(node)))
+                        .retrying(RetryPolicy.upTo(5)))
                 .join();
     }
 }

@@ -13,6 +13,11 @@ final class Work {
         return TaskContext.current().node().name();
     }
 
+    @DistributedFunction(idempotent = true)
+    static String whereAgain() {
+        return where();
+    }
+
     /// Marks `started` and its node, and waits for the probe to open.
     @DistributedFunction
     static String holds(String probe) throws InterruptedException {
