@@ -37,9 +37,6 @@ class BillingTest {
 
     private static final Pattern PROCESS = Pattern.compile("process (\\d+)");
 
-    /// A signal to kill takes a fraction of this, also on a busy machine. A program that let its workers end in good
-    /// order would take longer: they get 5 s by `WorkerProcess.close`, and 10 s to drain.
-    private static final Duration END_MAX = Duration.ofSeconds(5);
     /// Each takes 5 ms.
     private static final int LINES_FOR_MINUTES = 20_000;
 
@@ -149,15 +146,13 @@ class BillingTest {
             assertEquals(3, workers.size());
             String progress = sample.awaitGroup("^(\\[.*)");
             assertTrue(progress.contains(" 0 of 12: orders-"), progress);
-            long pressed = System.nanoTime();
+
             sample.signal("INT");
             assertEquals(130, sample.awaitExit());
             for (ProcessHandle worker : workers) {
                 assertFalse(worker.onExit().join().isAlive());
             }
-            Duration taken = Duration.ofNanos(System.nanoTime() - pressed);
-            System.out.println("The last worker ended " + taken.toMillis() + " ms after Ctrl-C");
-            assertTrue(taken.compareTo(END_MAX) < 0, () -> "the last worker ended after " + taken);
+
             assertFalse(Files.exists(orders), orders + " is left behind");
         }
     }

@@ -13,22 +13,22 @@ import org.slf4j.LoggerFactory;
 ///
 /// The terms are still claimed in the store. So they continue the stored ones, and a node without coordination sees
 /// them during an upgrade.
-record ElectedLeadership(Hold office, Leadership terms) implements Leadership {
+record ElectedLeadership(Hold hold, Leadership terms) implements Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(MasterTask.class);
-    private static final String OFFICE = "hypha/job-master";
+    private static final String LOCK = "hypha/job-master";
 
     /// Outlasts an election of Raft with its default timeouts.
     private static final Duration TTL = Duration.ofSeconds(8);
 
-    /// Waits for the office, if the node has replicated coordination. Returns empty if it is not elected.
+    /// Waits for the leadership, if the node has replicated coordination. Returns empty if it is not elected.
     static Optional<Leadership> seek(DistributedRuntime runtime, JobKind kind, Leadership terms)
             throws InterruptedException {
         if (!Coordination.isReplicated(runtime)) {
             return Optional.of(terms);
         }
         try {
-            String office = kind.name().equals("graph") ? OFFICE : OFFICE + "-" + kind.name();
-            return Optional.of(new ElectedLeadership(Coordination.of(runtime).lock(office, TTL, TTL), terms));
+            String name = kind.name().equals("graph") ? LOCK : LOCK + "-" + kind.name();
+            return Optional.of(new ElectedLeadership(Coordination.of(runtime).lock(name, TTL, TTL), terms));
         } catch (CoordinationException e) {
             LOG.info("node {} is not elected to lead jobs: {}", runtime.self().id(), e.getMessage());
             return Optional.empty();
@@ -42,11 +42,11 @@ record ElectedLeadership(Hold office, Leadership terms) implements Leadership {
 
     @Override
     public boolean holds(long term) {
-        return office.valid() && terms.holds(term);
+        return hold.valid() && terms.holds(term);
     }
 
     @Override
     public void close() {
-        office.close();
+        hold.close();
     }
 }
