@@ -44,8 +44,10 @@ final class Proxy implements AutoCloseable {
         return endpoint;
     }
 
+    /// Virtual threads would wait while functions compute, and so cut off healthy nodes.
     private void start(String what, Work work) {
-        Thread unusedAsItEndsWithItsSockets = Thread.ofVirtual()
+        Thread unusedAsItEndsWithItsSockets = Thread.ofPlatform()
+                .daemon()
                 .name("proxy " + direction.from() + " to " + direction.to() + ", " + what)
                 .start(() -> {
                     try {

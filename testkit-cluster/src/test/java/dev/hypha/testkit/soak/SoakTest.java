@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
@@ -54,6 +55,7 @@ class SoakTest {
     }
 
     @Test
+    @Tag("long")
     void processesBalanceToo() {
         assertEquals(0, run("--rounds", "4", "--nodes", "3", "--seed", "2"), printed::toString);
         assertTrue(printed.toString().contains("balanced: 4 rounds"), printed::toString);
