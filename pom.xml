@@ -20,6 +20,7 @@
 
   <!-- The last folder = artifactId, in the order of dependency. -->
   <modules>
+    <module>build-compiler</module>
     <module>annotations</module>
     <module>testkit-support</module>
     <module>runtime-api</module>
@@ -77,6 +78,8 @@
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
     <argLine>--enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
+    <!-- Tests with this tag belong to ./hypha trial and .ci/coverage; -DexcludedGroups=none runs them too. -->
+    <excludedGroups>long</excludedGroups>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free or hot code clear this. -->
@@ -432,7 +435,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>processor,testkit,testkit-support,fuzz,cli,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
+            <skippedModules>build-compiler,processor,testkit,testkit-support,fuzz,cli,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->
@@ -630,6 +633,40 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+
+    <!-- For all modules but build-compiler itself, where javac runs in Maven's JVM. -->
+    <profile>
+      <id>reusing-javac</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <missing>src/main/java/dev/hypha/build</missing>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>reusing-javac</compilerId>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>dev.hypha</groupId>
+                  <artifactId>build-compiler</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
 

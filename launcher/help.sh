@@ -120,7 +120,8 @@ usage_trial() {
 Usage: ./hypha trial [--seed N] [SCENARIO]
 
 Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
-if one fails. The build runs short forms of them. All together take about an hour, on a machine that does nothing else.
+if one fails. It also runs the tests that are too long for the build. All together take about an hour, on a machine that
+does nothing else.
 
   --seed N        decides the random faults and operations (default 1)
 

@@ -4,12 +4,12 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-reports() { find . -path '*/target/surefire-reports/TEST-*TrialTest.xml' "$@"; }
+reports() { find . -path '*/target/surefire-reports/TEST-*.xml' "$@"; }
 
 reports -delete
 status=0
-./mvnw -B -q -T1 -Dquick verify -pl :system-tests,:distribution,:compatibility,:spring-boot-starter -am \
-    -Dhypha.trial=true -Dhypha.test.seed="$1" -Dtest="*TrialTest#$2*" \
+./mvnw -B -q -T1 -Dquick verify -Dgroups='trial | long' -DexcludedGroups=none \
+    -Dhypha.trial=true -Dhypha.test.seed="$1" -Dtest="*Test#$2*" \
     -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || status=$?
 
 reports -exec cat {} + | awk -v build="$status" '

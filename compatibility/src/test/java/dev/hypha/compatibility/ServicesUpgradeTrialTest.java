@@ -3,6 +3,7 @@ package dev.hypha.compatibility;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// It takes minutes, so only `./hypha trial upgrade` runs it. The build checks the same files and messages one by one.
 @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
 @Timeout(600)
+@Tag("trial")
 class ServicesUpgradeTrialTest {
     @TempDir
     private Path folder;

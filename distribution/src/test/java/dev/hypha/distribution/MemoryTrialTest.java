@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnlyInTrial
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
+@Tag("trial")
 class MemoryTrialTest {
     private static final String IMAGE = "hypha:memory-trial";
     private static final int CLIENTS = 6;

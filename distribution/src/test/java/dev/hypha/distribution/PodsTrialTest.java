@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `./hypha trial pods` runs all.
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
+@Tag("trial")
 class PodsTrialTest {
     private static final List<String> CORE = List.of("hypha-0", "hypha-1", "hypha-2");
 
@@ -37,6 +39,7 @@ class PodsTrialTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void podsFormAClusterAndDrainUnderLoad() throws Exception {
         try (Pods pods = new Pods("hypha-ca", folder, List.of())) {
             long begun = System.nanoTime();

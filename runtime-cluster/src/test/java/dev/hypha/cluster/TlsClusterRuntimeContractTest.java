@@ -4,8 +4,10 @@ import dev.hypha.security.tls.TlsEngines;
 import dev.hypha.testkit.ClusterFixture;
 import dev.hypha.testkit.FixtureSpec;
 import dev.hypha.testkit.RuntimeContract;
+import org.junit.jupiter.api.Tag;
 
 /// A cluster has the same behaviour over mutual TLS by the JDK.
+@Tag("long")
 final class TlsClusterRuntimeContractTest extends RuntimeContract {
     private final TestCertificates certificates = new TestCertificates("contract");
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -53,6 +54,7 @@ class SamplesTest {
 
     @Test
     @Timeout(300)
+    @Tag("long")
     void locksLosesNoUpdate() throws Exception {
         String printed = SampleJvms.start(Samples.class, "locks").endsWith(0);
         assertTrue(printed.contains("is paused") && printed.contains("expected 60, reached 60"), printed);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class BomTest {
     private static final Path ROOT = Path.of("..");
     /// Programs and gates of this build, which nobody depends on.
-    private static final Set<String> NOT_FOR_USE =
-            Set.of("fuzz", "samples", "system-tests", "distribution", "bench", "compatibility", "bom");
+    private static final Set<String> NOT_FOR_USE = Set.of(
+            "build-compiler", "fuzz", "samples", "system-tests", "distribution", "bench", "compatibility", "bom");
 
     @Test
     void listsEveryModuleThatProgramsCanUse() throws IOException {

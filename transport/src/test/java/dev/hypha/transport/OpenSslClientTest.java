@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -246,6 +247,7 @@ class OpenSslClientTest {
     /// Another scanner, which implements its own handshakes. It checks only the versions, and only with one
     /// engine, because all its checks take minutes.
     @Test
+    @Tag("long")
     void anotherScannerFindsTls13AndNothingElse() throws Exception {
         int port = listen(TlsEngines.best());
         Seen seen = run(

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Builds `src/shop` with Boot's parent outside the checkout, and runs its jar.
 @Timeout(1800)
 @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+@Tag("trial")
 class SpringTrialTest {
     private static final String LISTEN = "--hypha.listen=tcp://127.0.0.1:0";
     private static final String PROCESSORS = "<annotationProcessorPaths>.*</annotationProcessorPaths>";

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// The system property `hypha.graph.kills` says how many random kills there are, and `hypha.graph.seed` which.
 @Timeout(600)
+@Tag("long")
 class ProcessJobTest {
     private static final int KILLS = Integer.getInteger("hypha.graph.kills", Role.values().length);
     private static final long SEED = Long.getLong("hypha.graph.seed", 1);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -128,6 +129,7 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theHeapOfATabDoesNotGrow() throws Exception {
         spawnShop();
         run("heap");
@@ -144,6 +146,7 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("long")
     void aHundredThousandWaitingTasksAreCountedAndSearched() throws Exception {
         try (ClusterRuntime narrow = joining("narrow")
                 .listen("tcp://127.0.0.1:0")

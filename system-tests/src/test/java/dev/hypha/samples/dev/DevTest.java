@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// How `hypha dev` starts and ends.
 @Timeout(300)
 @ExtendWith(SampleJvms.class)
+@Tag("long")
 class DevTest {
     @Test
     void twoRunSideBySideAndLeaveNothingHoweverTheyEnd(@TempDir Path temporary) throws Exception {

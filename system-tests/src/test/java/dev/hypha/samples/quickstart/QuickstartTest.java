@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,6 +45,7 @@ class QuickstartTest {
     }
 
     @Test
+    @Tag("long")
     void countsAreRightWhenAWorkerIsKilled() throws Exception {
         writeText(60);
         assertEquals(0, run("--nodes", "3", "--shard-kb", "16", "--kill"), this::text);

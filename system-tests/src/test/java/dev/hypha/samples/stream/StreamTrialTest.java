@@ -9,6 +9,7 @@ import dev.hypha.testkit.coordination.Eventually;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// sample is its short form.
 @Timeout(1800)
 @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+@Tag("trial")
 class StreamTrialTest {
     private static final long SEED = Long.getLong("hypha.test.seed", 1);
 

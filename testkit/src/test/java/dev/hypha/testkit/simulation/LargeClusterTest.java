@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -14,6 +15,7 @@ class LargeClusterTest {
     /// One cluster for all, as forming it is what takes the time. The loss lasts 8 s rather than the hour of
     /// `./hypha simulate`.
     @Test
+    @Tag("long")
     void thousandNodesJoinRestCrashAndLosePackets() {
         LargeClusterTrial trial = new LargeClusterTrial(1_000, Seeds.FIRST, System.out::println);
         trial.joinAtOnce();

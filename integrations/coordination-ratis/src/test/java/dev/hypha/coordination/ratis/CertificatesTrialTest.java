@@ -55,6 +55,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -62,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes with certificates, within one JVM.
 @Timeout(300)
+@Tag("trial")
 class CertificatesTrialTest {
     private static final Policy POLICY = Policy.builder()
             .allow(

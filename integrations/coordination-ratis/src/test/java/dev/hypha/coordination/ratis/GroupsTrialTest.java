@@ -12,12 +12,15 @@ import dev.hypha.coordination.Coordination;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Groups are placed and moved.
 @Timeout(600)
+@Tag("trial")
+@Tag("long")
 class GroupsTrialTest {
     @TempDir
     Path folder;

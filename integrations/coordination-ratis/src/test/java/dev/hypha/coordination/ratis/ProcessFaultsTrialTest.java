@@ -33,9 +33,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Processes are paused and killed.
+@Tag("trial")
 class ProcessFaultsTrialTest extends ThreeProcesses {
 
     @Test
@@ -114,6 +116,7 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
+    @Tag("long")
     void heldLockSurvivesKilledLeaders() throws Exception {
         try (Hold hold = client.lock("survivor", Duration.ofSeconds(size(20, 10)), MINUTE)) {
             for (int i = 0; i < size(1, 10); i++) {
@@ -125,6 +128,7 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
+    @Tag("long")
     void noQuorumFailsCallsAndEndsHolds() throws Exception {
         List<String> followers = followers();
         CountDownLatch lost = new CountDownLatch(1);
@@ -156,6 +160,7 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
+    @Tag("long")
     void incrementsCountOnce() throws Exception {
         Registers<Long> counts = client.registers("once", Long.class);
         int total = size(200, 10_000);

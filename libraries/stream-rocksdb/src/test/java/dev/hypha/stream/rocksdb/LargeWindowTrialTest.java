@@ -21,6 +21,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One window whose keys alone are larger than the heap. A worker is lost while it closes.
 @Timeout(900)
 @EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+@Tag("trial")
 class LargeWindowTrialTest {
     private static final long KEYS = 10_000_000;
 
