@@ -13,6 +13,8 @@ final class Decimals {
     /// Matches a decimal comma, which has digits on both sides. Other commas may be separators.
     private static final Pattern WITH_COMMA = Pattern.compile("[+-]?[0-9]+,[0-9]+([eE][+-]?[0-9]+)?");
 
+    private static final long UNKNOWN_LINE = Long.MAX_VALUE;
+
     private final Optional<Character> chosen;
     private final boolean isCommaLikely;
     private final boolean isPointPlain;
@@ -57,13 +59,33 @@ final class Decimals {
         return digits / POWERS[decimals]; // both operands are exact, so the result is rounded only once
     }
 
-    /// Returns the number in a text without regard to other rows, which therefore cannot settle what a point means.
-    static double parseAlone(String text, Optional<Character> chosen, Separator separator) {
-        Decimals decimals = new Decimals(chosen, separator);
-        if (chosen.isEmpty() && decimals.isCommaLikely && text.contains(".") && Numbers.isGrouped(text)) {
-            throw ambiguous(text, "");
+    /// Returns a number with a point as its decimal sign, for readers that cannot wait for the rows below. So in a file
+    /// with semicolons, a point that may separate thousands is refused.
+    String withPoint(String text) {
+        String number = Texts.trimmed(text);
+        if (chosen.isEmpty() && isCommaLikely && number.contains(".") && Numbers.isGrouped(number)) {
+            throw ambiguous(number, "");
         }
-        return decimals.of(text, 1);
+        var _ = of(number, UNKNOWN_LINE);
+        return number.replace(',', '.');
+    }
+
+    /// Refuses a whole number such as `1.000` if it may be a thousand. A program that writes 1 like that gives all
+    /// numbers of a column their decimals.
+    ///
+    /// @param hasPlain whether the column has numbers without decimals
+    void checkWhole(String text, boolean hasPlain) {
+        if (text.indexOf('.') < 0 || !Numbers.isGrouped(Texts.trimmed(text))) {
+            return;
+        }
+        if (chosen.map(sign -> sign == ',').orElse(hasPlain || commaLine != 0)) {
+            throw new NumberFormatException("may have a separator of thousands, was '" + Texts.shown(text) + "'"
+                    + Numbers.DIGITS + ", or set the option 'decimal' to point if these are decimals");
+        }
+    }
+
+    private static String name(long line) {
+        return line == UNKNOWN_LINE ? "a row above" : "line " + line;
     }
 
     /// Returns the number in a text.
@@ -83,14 +105,14 @@ final class Decimals {
             } else if (chosen.isEmpty() && isGrouped && !isCommaLikely) {
                 throw ambiguous(text, "");
             } else if (chosen.isEmpty() && groupLine > 0) {
-                throw ambiguous(text, ", and line " + groupLine + " has a point in this position");
+                throw ambiguous(text, ", and " + name(groupLine) + " has a point in this position");
             }
             commaLine = commaLine == 0 ? line : commaLine;
         } else if (hasPoint) {
             if (chosen.equals(Optional.of(','))) {
                 throw refusal(text, ", and the option 'decimal' is comma" + Numbers.DIGITS);
             } else if (chosen.isEmpty() && isGrouped && commaLine > 0) {
-                throw ambiguous(text, ", and line " + commaLine + " has a decimal comma");
+                throw ambiguous(text, ", and " + name(commaLine) + " has a decimal comma");
             }
             groupLine = isGrouped && groupLine == 0 ? line : groupLine;
         }
@@ -102,7 +124,7 @@ final class Decimals {
     }
 
     private static NumberFormatException refusal(String text, String more) {
-        return new NumberFormatException("is a number, was '" + Texts.shown(text) + "'" + more);
+        return new NumberFormatException("must be a number, was '" + Texts.shown(text) + "'" + more);
     }
 
     private static NumberFormatException ambiguous(String text, String why) {

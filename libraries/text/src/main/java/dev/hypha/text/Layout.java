@@ -19,6 +19,11 @@ record Layout(int titles, List<String> header) {
         return separator(rows, ROWS_MAX);
     }
 
+    /// The separator that fits the next rows as well as the comma, if [#separator] finds none.
+    static Separator rivalOfComma(RowBuffer rows) throws IOException {
+        return SeparatorTrial.of(rows, Separator.BAR, ROWS_MAX).divides() ? Separator.BAR : Separator.SEMICOLON;
+    }
+
     /// Determines the separator of the next row alone.
     static Optional<Separator> separatorOfNext(RowBuffer rows) throws IOException {
         return separator(rows, 1);
@@ -40,7 +45,8 @@ record Layout(int titles, List<String> header) {
             if (tally.divides()) {
                 boolean isClear = !commas.divides() || commas.isBetweenDigits() || tally.fits() != commas.fits();
                 return !isClear
-                        ? Optional.empty()
+                        ? Optional.of(Separator.COMMA)
+                                .filter(_ -> commas.fits() && commas.dividesFirstRow() && !tally.dividesFirstRow())
                         : Optional.of(
                                 commas.divides() && !commas.isBetweenDigits() && !tally.fits()
                                         ? Separator.COMMA

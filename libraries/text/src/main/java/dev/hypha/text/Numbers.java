@@ -55,7 +55,7 @@ final class Numbers {
         if (!NUMBER.matcher(number).matches()) {
             boolean isGrouped = isGrouped(number);
             throw new NumberFormatException(
-                    "is a whole number, was '" + Texts.shown(text) + "'" + (isGrouped ? DIGITS : ""));
+                    "must be a whole number, was '" + Texts.shown(text) + "'" + (isGrouped ? DIGITS : ""));
         }
         boolean hasExponent = number.indexOf('e') >= 0 || number.indexOf('E') >= 0;
         boolean hasPoint = number.indexOf('.') >= 0;
@@ -63,15 +63,16 @@ final class Numbers {
         try {
             whole = new BigDecimal(number).toBigIntegerExact();
         } catch (ArithmeticException e) {
-            throw new NumberFormatException("is a whole number, was " + number);
+            throw new NumberFormatException("must be a whole number, was " + number);
         }
         if (whole.bitLength() >= Long.SIZE) {
-            throw new NumberFormatException("is from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE + ", was "
+            throw new NumberFormatException("must be from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE + ", was "
                     + Texts.shown(number) + "; use smaller numbers");
         }
         BigInteger max = hasExponent ? SHOWN_WHOLE_MAX : EXACT_MAX;
         if ((hasExponent || hasPoint) && whole.abs().compareTo(max) > 0) {
-            throw new NumberFormatException("has all its digits, and those of " + number + " may be rounded" + DIGITS);
+            throw new NumberFormatException(
+                    "must have all its digits, and those of " + number + " may be rounded" + DIGITS);
         }
         return whole.longValue();
     }

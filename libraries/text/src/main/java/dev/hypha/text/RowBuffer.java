@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /// Reads a text row by row, and finds the fields of the current row in the buffer. It creates no object for a row.
 ///
@@ -14,6 +15,11 @@ final class RowBuffer {
     private static final int ROW_MAX = 1 << 28;
 
     private static final int OPENING_MAX = 200;
+    /// What a spreadsheet leaves of a failed formula, such as `#N/A` or `#REF!`, with a further cell behind it.
+    private static final Pattern ERROR_CELL =
+            Pattern.compile("#(N/[ADB]|NV|[¡¿]?[\\p{Lu}/0]{3,12}[!?])[,;|\t ]+[-#\"\\d]");
+
+    private static final int ERROR_CELL_MAX = 40;
     private static final int MORE = -1;
     private static final byte BLANK = 1;
     private static final byte SIGN = 2;
@@ -197,7 +203,14 @@ final class RowBuffer {
         while (bytes[p] == ' ' || bytes[p] == '\t') {
             p++;
         }
-        return bytes[p] == '#' || bytes[p] == '%';
+        return bytes[p] == '%' || (bytes[p] == '#' && !beginsWithErrorCell(p));
+    }
+
+    private boolean beginsWithErrorCell(int from) {
+        int length = Math.min(limit - from, ERROR_CELL_MAX);
+        return ERROR_CELL
+                .matcher(new String(bytes, from, length, StandardCharsets.UTF_8))
+                .lookingAt();
     }
 
     private int skipLine(int from) {

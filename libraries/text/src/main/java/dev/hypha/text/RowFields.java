@@ -47,9 +47,12 @@ public final class RowFields {
     ///
     /// @throws NumberFormatException if it is no number, or ambiguous; the message continues after a field's name
     public String withPoint(String field) {
-        String number = Texts.trimmed(field);
-        var _ = Decimals.parseAlone(number, decimal, separator);
-        return number.replace(',', '.');
+        return new Decimals(decimal, separator).withPoint(field);
+    }
+
+    /// Creates a reader for the numbers of one column of one file.
+    public NumberColumn numberColumn() {
+        return new NumberColumn(new Decimals(decimal, separator));
     }
 
     /// Reads a whole number as [TextRows#wholeNumber] does.

@@ -13,6 +13,7 @@ final class SeparatorTrial {
     private boolean isBetweenDigits = true;
     private boolean isBesideBlanks = true;
     private boolean isFirstOfNumbers;
+    private boolean dividesFirstRow;
     private boolean isRestOfNumbers = true;
 
     private SeparatorTrial() {}
@@ -45,6 +46,7 @@ final class SeparatorTrial {
         }
         if (rows++ == 0) {
             isFirstOfNumbers = ofNumbers;
+            dividesFirstRow = row.size() > 1;
         } else {
             isRestOfNumbers &= ofNumbers;
         }
@@ -57,6 +59,11 @@ final class SeparatorTrial {
     /// Whether the separator occurs at all.
     boolean divides() {
         return width > 1;
+    }
+
+    /// Whether it occurs in the first row, which may be the header.
+    boolean dividesFirstRow() {
+        return dividesFirstRow;
     }
 
     /// Whether it divides all rows into the same number of fields.

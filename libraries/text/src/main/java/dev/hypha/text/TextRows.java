@@ -34,6 +34,8 @@ public final class TextRows implements AutoCloseable {
     private final List<String> header;
     private boolean reportsOthers;
     private long line;
+    /// A bit for each column that has had a whole number of mere digits.
+    private long plainColumns;
 
     private TextRows(Path file, TextFormat format, InputStream in) throws IOException {
         this.file = file;
@@ -44,8 +46,11 @@ public final class TextRows implements AutoCloseable {
             // skips as many lines as the format says
         }
         Optional<Separator> known = format.separator().isPresent() ? format.separator() : Layout.separator(row);
-        this.separator = known.orElseThrow(() -> new TextException("the rows of " + file
-                + " may be divided by comma or by semicolon;" + " choose one with the option 'separator'"));
+        if (known.isEmpty()) {
+            throw new TextException("the rows of " + file + " may be divided by comma or by " + Layout.rivalOfComma(row)
+                    + "; choose one with the option 'separator'");
+        }
+        this.separator = known.get();
         this.reportsOthers = format.numbers() && format.separator().isEmpty();
         row.use(separator, reportsOthers);
         this.decimals = new Decimals(format.decimal(), separator);
@@ -218,11 +223,15 @@ public final class TextRows implements AutoCloseable {
                     at++;
                 }
                 if (at == end) {
+                    plainColumns |= 1L << field;
                     return isNegative ? -value : value;
                 }
             }
         }
-        return parse(field, Numbers::whole);
+        return parse(field, text -> {
+            decimals.checkWhole(text, (plainColumns & (1L << field)) != 0);
+            return Numbers.whole(text);
+        });
     }
 
     /// Returns a field as a number with decimals after a point, or after a comma if the comma can only mean this.

@@ -169,4 +169,36 @@ class TextRowsTest {
             assertTrue(message.startsWith("is ") && message.contains(", was 'x y'"), message);
         }
     }
+
+    @Test
+    void theHeaderShowsTheSeparatorWhateverTheLabelsContain() throws IOException {
+        assertEquals(List.of(List.of("1", "a|b"), List.of("2", "c|d")), read("id,label\n1,a|b\n2,c|d\n"));
+        assertTrue(refusal(TextFormat.OPEN, "1,a|b\n2,c|d\n").contains("by comma or by bar"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#N/A", "#REF!", "#DIV/0!", "#NAME?", "#NV", "#¡VALOR!"})
+    void theErrorOfAFormulaIsNoComment(String cell) throws IOException {
+        byte[] text = ("1,2\n#TODO! more\n#3,4\n" + cell + ",3\n").getBytes(StandardCharsets.UTF_8);
+        assertEquals(List.of(List.of("1", "2"), List.of(cell, "3")), read(TextFormat.NUMBERS, text));
+    }
+
+    private List<Long> ids(String text, TextFormat format) throws IOException {
+        List<Long> ids = new ArrayList<>();
+        try (TextRows rows = TextRows.open(file(text.getBytes(StandardCharsets.UTF_8)), format)) {
+            while (rows.next()) {
+                ids.add(rows.wholeNumber(0));
+            }
+        }
+        return ids;
+    }
+
+    @Test
+    void aWholeNumberWithThreeDecimalsMayBeAThousandBelowOneWithout() throws IOException {
+        assertEquals(List.of(999L, 1L), ids("999.000;1\n1.000;1\n", TextFormat.NUMBERS));
+        assertEquals(List.of(999L, 1L), ids("999;1\n1.000;1\n", TextFormat.NUMBERS.with("decimal", "point")));
+        String message = assertThrows(TextException.class, () -> ids("999;1\n1.000;1\n", TextFormat.NUMBERS))
+                .getMessage();
+        assertTrue(message.contains("may have a separator of thousands, was '1.000'"), message);
+    }
 }

@@ -28,6 +28,9 @@ public record EdgeReader(TextEdges source) {
     private static final Pattern SEVERAL_FIELDS =
             Pattern.compile("(?s)(?!-?\\d+(?:(?: \\d{3})+|[,\\d]+)$)-?\\d+([ \\t,]).*");
 
+    /// What a spreadsheet leaves of a failed formula. Among neighbours it is no comment, but a lost one.
+    private static final Pattern ERROR_CELL = Pattern.compile("#(N/[ADB]|NV|[¡¿]?[\\p{Lu}/0]{3,12}[!?])");
+
     private static final String VERTEX_REMEDY =
             "Say which column has the ids by source.vertex-column, such as 1, in a source of the type edges";
 
@@ -265,7 +268,11 @@ public record EdgeReader(TextEdges source) {
             if (source.vertices().isEmpty()) {
                 consumer.edge(from, from, 1); // names a vertex that may have no neighbours
             }
-            for (int field = 1; field < rows.size() && !isComment(rows, field); field++) {
+            for (int field = 1;
+                    field < rows.size()
+                            && (!isComment(rows, field)
+                                    || ERROR_CELL.matcher(rows.text(field)).matches());
+                    field++) {
                 if (!rows.isEmpty(field)) {
                     consumer.edge(from, rows.wholeNumber(field), 1);
                 }
