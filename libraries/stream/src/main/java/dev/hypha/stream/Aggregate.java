@@ -28,7 +28,7 @@ public interface Aggregate<T, A, R> {
     /// The result of an accumulator that has at least one event.
     R result(A accumulator);
 
-    /// An aggregate whose accumulator is an immutable value, and also its result.
+    /// An aggregate whose accumulator is also its result. Each accumulator begins as a copy of `empty`.
     static <T, A> Aggregate<T, A, A> of(Class<A> type, A empty, BiFunction<A, T, A> add, BinaryOperator<A> merge) {
         return new Aggregates.Reduction<>(DataType.of(type), empty, add, merge);
     }

@@ -1,5 +1,6 @@
 package dev.hypha.stream;
 
+import dev.hypha.stream.internal.data.Copies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,11 +14,16 @@ import java.util.function.Function;
 final class Aggregates {
     private Aggregates() {}
 
-    record Reduction<T, A>(DataType<A> accumulatorType, A empty, BiFunction<A, T, A> adder, BinaryOperator<A> merger)
+    record Reduction<T, A>(DataType<A> accumulatorType, A start, BiFunction<A, T, A> adder, BinaryOperator<A> merger)
             implements Aggregate<T, A, A> {
         @Override
         public DataType<A> resultType() {
             return accumulatorType;
+        }
+
+        @Override
+        public A empty() {
+            return Copies.of(start, accumulatorType.raw());
         }
 
         @Override

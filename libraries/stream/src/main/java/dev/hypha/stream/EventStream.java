@@ -4,6 +4,8 @@ import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.operator.Operator;
 import dev.hypha.stream.internal.operator.Stateless;
 import dev.hypha.stream.internal.operator.StepContext;
+import dev.hypha.stream.internal.operator.Timing;
+import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.Step;
 import java.time.Duration;
@@ -29,17 +31,26 @@ public sealed class EventStream<T> permits Input {
     ///
     /// @param disorder how far an event may be behind the latest one of its partition without being late
     public EventStream<T> timedBy(Function<T, Instant> time, Duration disorder) {
-        return timedByMillis(
+        return timed(
                 time instanceof Column.OfTime<T> column
                         ? column
                         : event -> time.apply(event).toEpochMilli(),
-                disorder);
+                disorder,
+                true);
     }
 
     /// As [#timedBy], with milliseconds since 1970.
     public EventStream<T> timedByMillis(ToLongFunction<T> time, Duration disorder) {
-        plan.inputOf(step).time(Plan.millis("the disorder", disorder, 0));
-        return new EventStream<>(plan, plan.timing(step, out -> Stateless.timedBy(Erasure.of(time), out)), type);
+        return timed(time, disorder, false);
+    }
+
+    private EventStream<T> timed(ToLongFunction<T> time, Duration disorder, boolean suspectsSeconds) {
+        InputRules rules = plan.inputOf(step);
+        rules.time(Plan.millis("the disorder", disorder, 0));
+        return new EventStream<>(
+                plan,
+                plan.timing(step, out -> new Timing(Erasure.of(time), rules.hasRealClock(), suspectsSeconds, out)),
+                type);
     }
 
     /// Gives each event the time at which it is read. After a recovery, an event that is read again gets a new

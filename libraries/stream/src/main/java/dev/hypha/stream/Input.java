@@ -32,6 +32,13 @@ public final class Input<T> extends EventStream<T> {
         return this;
     }
 
+    /// Lets event time advance with the clock as soon as all inputs are silent, also after old events. By default the
+    /// clock first waits for as long as the events were old, because more of them may follow.
+    public Input<T> withClock() {
+        rules.takeAllAsCurrent();
+        return this;
+    }
+
     /// Keeps event time still while all inputs are silent. By default it then advances with the clock, so that the
     /// last window closes.
     public Input<T> withoutClock() {

@@ -64,7 +64,7 @@ public final class KeyedStream<K, T> {
             String name, Class<S> state, Class<O> result, ProcessFunction<K, T, S, O> function) {
         boolean isTimed = events.step.isTimed();
         var definition = new ProcessOperator.Definition(
-                selector(), events.type.codec(), Codecs.of(state), isTimed, Erasure.of(function));
+                selector(), events.type.codec(), Codecs.of(state), result, isTimed, Erasure.of(function));
         return new EventStream<>(
                 events.plan, events.plan.keyed("process", name, events.step, isTimed, definition), DataType.of(result));
     }

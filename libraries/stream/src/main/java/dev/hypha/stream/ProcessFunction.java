@@ -41,7 +41,7 @@ public interface ProcessFunction<K, T, S, O> {
         /// Removes a timer, if it is set.
         void cancelTimer(Instant time);
 
-        /// Passes on a result with the current time.
+        /// Passes on a result with the current time. Later changes of its collections do not change what was passed on.
         void emit(O result);
     }
 }

@@ -33,7 +33,8 @@ public final class RunningStream implements AutoCloseable {
                         InstantSource.system(),
                         new SecureRandom(),
                         Thread::startVirtualThread,
-                        line -> LOG.info("job {}: {}", job.name(), line)));
+                        line -> LOG.info("job {}: {}", job.name(), line),
+                        line -> LOG.warn("job {}: {}", job.name(), line)));
         this.thread =
                 Thread.ofPlatform().daemon(false).name("stream-" + job.name()).start(this::run);
     }

@@ -78,7 +78,8 @@ final class SpecReader {
                 start.text("from", ""),
                 submission,
                 Set.copyOf(start.texts("drop-state")),
-                start.number("accept-duplicates", 0, 999_999_999, 0));
+                start.number("accept-duplicates", 0, 999_999_999, 0),
+                start.flag("reset-event-time", false));
         start.refuseUnknown();
         Stream.of("program", "sources", "sinks", "state").forEach(top::value);
         spec.values.keySet().stream().filter(key -> key.startsWith("x-")).forEach(top::value);

@@ -43,6 +43,7 @@ public final class StreamJob {
     private Optional<DistributedRuntime> runtime = Optional.empty();
     private String savepoint = "";
     private long duplicatesFrom;
+    private boolean resetsEventTime;
 
     private StreamJob(StreamProgram program) {
         this.program = program;
@@ -129,6 +130,13 @@ public final class StreamJob {
         return this;
     }
 
+    /// Lets event time begin anew if the job had reached the end of its input, or a wrong event has moved it more than
+    /// a day ahead of the clock. A window that had closed gives a second result for further events.
+    public StreamJob resetEventTime() {
+        resetsEventTime = true;
+        return this;
+    }
+
     private Job job() {
         Plan plan = Programs.plan(program);
         plan.sources().putAll(sources);
@@ -142,7 +150,7 @@ public final class StreamJob {
                 interval,
                 state,
                 runtime,
-                new Job.Resume(savepoint, "", Set.copyOf(dropped), duplicatesFrom));
+                new Job.Resume(savepoint, "", Set.copyOf(dropped), duplicatesFrom, resetsEventTime));
     }
 
     /// Checks the job, and compares it with its stored state. Changes nothing.

@@ -100,6 +100,11 @@ public final class StreamSpec {
         return with("resume", "accept-duplicates", checkpoint);
     }
 
+    /// The same job, with [StreamJob#resetEventTime].
+    public StreamSpec resetEventTime() {
+        return with("resume", "reset-event-time", true);
+    }
+
     private StreamSpec with(String section, String key, Object value) {
         Options top = new Options("", values, problem -> {
             throw Plan.mistake(problem);

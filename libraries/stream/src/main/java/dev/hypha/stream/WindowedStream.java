@@ -21,8 +21,9 @@ import java.util.function.ToLongFunction;
 /// Events grouped by key and window. An aggregate gives one result for each group, when event time reaches the window's
 /// end. The result's time is the window's last millisecond.
 ///
-/// An event is late if one of its windows has closed; with sessions, if event time has passed it. It is then in none of
-/// the results. Late events are always counted, and reported in the job's log and status.
+/// An event is late if one of its windows has closed; with sessions, if event time has passed it. It then only counts
+/// in those sliding windows that are still open. Late events are always counted, and reported in the job's log and
+/// status.
 public final class WindowedStream<K, T, W> {
     private final KeyedStream<K, T> keyed;
     private final Windows<W> windows;

@@ -126,6 +126,23 @@ class EventTimeTest {
         }
     }
 
+    /// The guide's recipe: each server uploads a file an hour, and the two are not punctual.
+    @Test
+    void uploadsAreCountedWholeIfPartitionsMayBeSilentForTwoPeriods() {
+        try (var job = counting(views -> views.leftOutAfter(Duration.ofHours(2)).withoutClock(), 1)) {
+            for (int file = 0; file < 8; file++) {
+                for (int minute = 0; minute < 60; minute++) {
+                    job.send("views", file + 1, View.of("/a", 1, 3600L * (file / 2) + 60L * minute));
+                }
+                job.advance(Duration.ofMinutes(file % 2 == 0 ? 10 : 50));
+            }
+            job.advance(Duration.ofHours(2));
+            assertEquals(0, job.progress().late());
+            assertSameBag(
+                    IntStream.range(0, 239).mapToObj(minute -> count(minute, 2)).toList(), job.received("counts"), "");
+        }
+    }
+
     @Test
     void theAuthorCanKeepTheClockOut() {
         for (UnaryOperator<Input<View>> rule :

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs in JVMs whose heap is far too small for their input.
 @Timeout(600)
+@Tag("trial")
+@Tag("long")
 class HeapTrialTest {
     private static final boolean IS_FULL = Boolean.getBoolean("hypha.trial");
 

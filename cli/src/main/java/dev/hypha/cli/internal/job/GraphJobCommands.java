@@ -50,8 +50,8 @@ final class GraphJobCommands implements JobCommands {
         JobSpec spec = text.isPresent() && !Files.isRegularFile(file) ? JobFile.parse(text.get()) : JobFile.read(file);
         if (options.savepoint().isPresent() || options.recovery().isGiven()) {
             throw output.wrong()
-                    .apply("--from, --drop-state and --accept-duplicates are for streams, and " + file
-                            + " describes a graph job");
+                    .apply("--from, --drop-state, --reset-event-time and --accept-duplicates are for streams, and "
+                            + file + " describes a graph job");
         }
         return Optional.of(new GraphSubmission(spec, options, output));
     }
@@ -145,8 +145,9 @@ final class GraphJobCommands implements JobCommands {
         public Outcome control(JobWish wish, ResumeOptions changes, JobOutput output) throws InterruptedException {
             if (changes.isGiven()) {
                 throw output.wrong()
-                        .apply("--workers, --drop-state and --accept-duplicates are for streams, and " + job.id()
-                                + " is a graph job");
+                        .apply(
+                                "--workers, --drop-state, --reset-event-time and --accept-duplicates are for streams, and "
+                                        + job.id() + " is a graph job");
             }
             JobStatus status = job.request(wish);
             return new Outcome(summaryOf(status), wish.isTooLateFor(status.state()));

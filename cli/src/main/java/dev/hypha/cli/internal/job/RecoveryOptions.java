@@ -21,12 +21,18 @@ final class RecoveryOptions {
             description = "Streams: continue from checkpoint N, although later results may have been published.")
     private Optional<Long> duplicatesFrom = Optional.empty();
 
+    @Option(
+            names = "--reset-event-time",
+            description = "Streams: open windows again after the input's end, or after an event far in the future.")
+    private boolean resetsEventTime;
+
     boolean isGiven() {
-        return !dropped.isEmpty() || duplicatesFrom.isPresent();
+        return !dropped.isEmpty() || duplicatesFrom.isPresent() || resetsEventTime;
     }
 
     StreamSpec addTo(StreamSpec spec) {
         StreamSpec changed = dropped.isEmpty() ? spec : spec.dropState(dropped);
-        return duplicatesFrom.map(changed::acceptDuplicatesFrom).orElse(changed);
+        changed = duplicatesFrom.map(changed::acceptDuplicatesFrom).orElse(changed);
+        return resetsEventTime ? changed.resetEventTime() : changed;
     }
 }

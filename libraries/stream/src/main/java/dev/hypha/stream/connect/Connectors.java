@@ -1,6 +1,7 @@
 package dev.hypha.stream.connect;
 
 import dev.hypha.spi.internal.TypedPath;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
@@ -24,9 +25,9 @@ public final class Connectors implements StreamExtension {
     public Map<String, Function<Options, Source<?>>> sources() {
         return Map.of(
                 JSON,
-                options -> fileSource(options, JsonLines::in, LINE_OPTIONS),
+                options -> fileSource(options, JsonLines::in, LINE_OPTIONS).values(EventFormat.of(options)),
                 "csv",
-                options -> fileSource(options, Csv::in, TextFormat.OPTIONS),
+                options -> fileSource(options, Csv::in, TextFormat.OPTIONS).values(EventFormat.of(options)),
                 "text",
                 options -> fileSource(options, TextLines::in, LINE_OPTIONS),
                 "socket",
@@ -44,7 +45,8 @@ public final class Connectors implements StreamExtension {
                 options -> TopicSink.to(options.text("topic")));
     }
 
-    private static Source<?> fileSource(Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
+    private static FileSource<?> fileSource(
+            Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
         String path = options.text("path");
         String pattern = options.text("pattern", "");
         int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
@@ -74,7 +76,7 @@ public final class Connectors implements StreamExtension {
         checkPath(options, path);
         FileSink<?> sink = FileSink.into(Path.of(path));
         return switch (format(options, List.of(JSON, "csv", "text"))) {
-            case "csv" -> sink.asCsv();
+            case "csv" -> options.flag("escape-formulas", true) ? sink.asCsv() : sink.asCsvForPrograms();
             case "text" -> sink.asText();
             default -> sink;
         };
@@ -83,7 +85,7 @@ public final class Connectors implements StreamExtension {
     private static Source<?> socketSource(Options options) {
         SocketPeer peer = peer(options);
         SocketSource<?> source = isJson(options)
-                ? SocketSource.json(peer.host(), peer.port())
+                ? SocketSource.json(peer.host(), peer.port(), EventFormat.of(options))
                 : SocketSource.text(peer.host(), peer.port());
         return peer.isInsecure() ? source.insecure() : source;
     }

@@ -11,6 +11,7 @@ import dev.hypha.stream.spi.TransactionalSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// A sink that writes files into a folder, which all workers must share. Immutable.
@@ -34,7 +35,12 @@ public final class FileSink<T> implements TransactionalSink<T> {
 
     /// Writes `*.csv` with a header. A text that a spreadsheet would take for a formula gets a `'` in front.
     public FileSink<T> asCsv() {
-        return new FileSink<>(folder, CsvEncoder::of);
+        return new FileSink<>(folder, type -> CsvEncoder.of(type, true));
+    }
+
+    /// As [#asCsv], but leaves all texts as they are. A spreadsheet that opens such a file may run formulas in them.
+    public FileSink<T> asCsvForPrograms() {
+        return new FileSink<>(folder, type -> CsvEncoder.of(type, false));
     }
 
     /// Writes each result's `toString()` as one line of `*.txt`, with line ends in it as `\n` and `\r`.
@@ -47,6 +53,11 @@ public final class FileSink<T> implements TransactionalSink<T> {
         if (Files.isRegularFile(folder.path())) {
             throw new IllegalArgumentException(folder.path() + " is a file; give a folder for the files of results");
         }
+    }
+
+    @Override
+    public Optional<Path> exampleFile(DataType<T> type) {
+        return Optional.of(folder.path().resolve("results" + format.apply(type).extension()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.hypha.stream.connect;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.FileFormat;
 import dev.hypha.stream.internal.files.FileSettings;
 import dev.hypha.stream.internal.files.FolderReader;
@@ -8,7 +9,6 @@ import dev.hypha.stream.spi.Source;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// A source that reads the lines of a file, or of the files in a folder; made by [JsonLines], [Csv] or [TextLines].
@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
 /// checkpoint has followed its last line.
 public final class FileSource<T> implements Source<T> {
     interface Formats<T> {
-        FileFormat<T> of(DataType<T> type, TextFormat text);
+        FileFormat<T> of(DataType<T> type, FileSettings settings);
     }
 
     private final FileSettings settings;
     private final Formats<T> formats;
 
     FileSource(Path path, Formats<T> formats) {
-        this(new FileSettings(path, Optional.empty(), true, TextFormat.OPEN), formats);
+        this(FileSettings.of(path), formats);
     }
 
     private FileSource(FileSettings settings, Formats<T> formats) {
@@ -37,19 +37,22 @@ public final class FileSource<T> implements Source<T> {
     /// Reads only the files whose names match a glob, such as `*.jsonl`. By default all are read, except names that
     /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
     public FileSource<T> matching(String pattern) {
-        return new FileSource<>(
-                new FileSettings(settings.path(), Optional.of(pattern), settings.follows(), settings.text()), formats);
+        return new FileSource<>(settings.matching(pattern), formats);
     }
 
     /// Ends the input at the current end of the files. Their last lines need no line end.
     public FileSource<T> once() {
-        return new FileSource<>(new FileSettings(settings.path(), settings.pattern(), false, settings.text()), formats);
+        return new FileSource<>(settings.once(), formats);
     }
 
     /// Sets what is not to be detected, as in `TextFormat.OPEN.with("encoding", "windows-1252")`.
     public FileSource<T> format(TextFormat text) {
-        return new FileSource<>(
-                new FileSettings(settings.path(), settings.pattern(), settings.follows(), text), formats);
+        return new FileSource<>(settings.with(text), formats);
+    }
+
+    /// Sets other names of fields, and how times are written.
+    public FileSource<T> values(EventFormat values) {
+        return new FileSource<>(settings.with(values), formats);
     }
 
     @Override
@@ -64,7 +67,12 @@ public final class FileSource<T> implements Source<T> {
 
     @Override
     public void check(DataType<T> type) {
-        formats.of(type, settings.text());
+        formats.of(type, settings);
+    }
+
+    @Override
+    public boolean wouldRead(Path file) {
+        return settings.follows() && settings.covers(file);
     }
 
     @Override
@@ -73,6 +81,6 @@ public final class FileSource<T> implements Source<T> {
     }
 
     Source.Reader<T> open(Source.Context<T> context, LongSupplier millis) throws IOException {
-        return new FolderReader<>(settings, formats.of(context.type(), settings.text()), context, millis);
+        return new FolderReader<>(settings, formats.of(context.type(), settings), context, millis);
     }
 }

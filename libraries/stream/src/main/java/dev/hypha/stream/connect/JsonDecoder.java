@@ -1,6 +1,7 @@
 package dev.hypha.stream.connect;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.LineDecoder;
 import dev.hypha.stream.internal.files.values.StrictJson;
 import dev.hypha.stream.spi.EventJson;
@@ -11,8 +12,8 @@ import java.util.Optional;
 final class JsonDecoder<T> implements LineDecoder<T> {
     private final EventJson<T> json;
 
-    JsonDecoder(DataType<T> type) {
-        json = new EventJson<>(type);
+    JsonDecoder(DataType<T> type, EventFormat format) {
+        json = new EventJson<>(type, format);
     }
 
     @Override

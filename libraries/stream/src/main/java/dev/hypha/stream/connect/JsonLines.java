@@ -12,7 +12,7 @@ public final class JsonLines {
 
     /// Follows a file, or the files of a folder.
     public static <T> FileSource<T> in(Path path) {
-        return new FileSource<>(path, (type, _) -> FileFormat.of(new JsonDecoder<>(type)));
+        return new FileSource<>(path, (type, settings) -> FileFormat.of(new JsonDecoder<>(type, settings.values())));
     }
 
     static <T> LineEncoder<T> encoder(DataType<T> type) {

@@ -1,6 +1,7 @@
 package dev.hypha.stream.connect;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.LineDecoder;
 import dev.hypha.stream.spi.Source;
 import java.util.List;
@@ -21,7 +22,12 @@ public final class SocketSource<T> implements Source<T> {
 
     /// Reads each line as JSON.
     public static <T> SocketSource<T> json(String host, int port) {
-        return new SocketSource<>(SocketPeer.onLoopback(host, port), JsonDecoder::new);
+        return json(host, port, EventFormat.DEFAULT);
+    }
+
+    /// Reads each line as JSON with other names or times.
+    public static <T> SocketSource<T> json(String host, int port, EventFormat values) {
+        return new SocketSource<>(SocketPeer.onLoopback(host, port), type -> new JsonDecoder<>(type, values));
     }
 
     /// Reads each line as a string.

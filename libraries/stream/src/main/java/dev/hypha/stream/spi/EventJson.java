@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.internal.files.Lines;
 import dev.hypha.stream.internal.files.values.StrictJson;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,7 +13,9 @@ import java.util.Optional;
 /// Converts events to and from JSON, in the same way for all sources and sinks. Thread safe.
 ///
 /// A field that is missing or null is refused unless it is an `Optional`, and so is a value that does not fit its
-/// field. Unknown fields are ignored. Times are written as ISO 8601, and read from that or from milliseconds since
+/// field. Letter case and signs in names do not count, and unknown fields are ignored. A value of a sealed interface
+/// has the name of its alternative in the field `@type`. Times are written as ISO 8601, and read from that or from
+/// milliseconds since
 /// 1970.
 public final class EventJson<T> {
     private final ObjectReader reader;
@@ -19,7 +23,14 @@ public final class EventJson<T> {
 
     /// Converts events of a type.
     public EventJson(DataType<T> type) {
-        reader = StrictJson.MAPPER.readerFor(StrictJson.MAPPER.constructType(type.type()));
+        this(type, EventFormat.DEFAULT);
+    }
+
+    /// Converts events of a type, and reads them in a format.
+    ///
+    /// @throws IllegalArgumentException if the format does not fit the type
+    public EventJson(DataType<T> type, EventFormat format) {
+        reader = StrictJson.mapper(format, type.raw()).readerFor(StrictJson.MAPPER.constructType(type.type()));
         writer = StrictJson.MAPPER.writerFor(StrictJson.MAPPER.constructType(type.type()));
     }
 
@@ -27,11 +38,7 @@ public final class EventJson<T> {
     ///
     /// @throws IllegalArgumentException if the bytes are not such an event, with the reason
     public T read(byte[] bytes, int from, int length) {
-        boolean hasByteOrderMark = length >= 3
-                && bytes[from] == (byte) 0xEF
-                && bytes[from + 1] == (byte) 0xBB
-                && bytes[from + 2] == (byte) 0xBF;
-        int skip = hasByteOrderMark ? 3 : 0;
+        int skip = Lines.markLength(bytes, from, length);
         try {
             return Optional.<T>ofNullable(reader.readValue(bytes, from + skip, length - skip))
                     .orElseThrow(() -> new IllegalArgumentException("it is null"));

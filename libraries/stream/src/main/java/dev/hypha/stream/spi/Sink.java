@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.stream.DataType;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// Where the results of an output go. Each worker writes on its own thread, so a [Writer] may block; it should end
@@ -16,6 +17,11 @@ public interface Sink<T> {
     ///
     /// @throws IllegalArgumentException if it cannot, with the reason and the remedy
     default void check(DataType<T> type) {}
+
+    /// The path that a file of results could have, if the sink writes files. See [Source#wouldRead].
+    default Optional<Path> exampleFile(DataType<T> type) {
+        return Optional.empty();
+    }
 
     /// Opens a writer that delivers at least once.
     Writer<T> open(Context<T> context) throws IOException;

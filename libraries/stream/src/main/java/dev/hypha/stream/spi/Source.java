@@ -3,6 +3,7 @@ package dev.hypha.stream.spi;
 import dev.hypha.stream.DataType;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,6 +22,12 @@ public interface Source<T> {
     ///
     /// @throws IllegalArgumentException if it cannot, with the reason and the remedy
     default void check(DataType<T> type) {}
+
+    /// Whether the source would read a file that appears while the job runs. A job that would read its own results for
+    /// ever is refused.
+    default boolean wouldRead(Path file) {
+        return false;
+    }
 
     /// Opens the reader of one worker.
     Reader<T> open(Context<T> context) throws IOException;

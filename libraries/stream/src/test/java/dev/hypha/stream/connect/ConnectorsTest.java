@@ -3,6 +3,7 @@ package dev.hypha.stream.connect;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.testkit.coordination.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,6 +98,16 @@ class ConnectorsTest {
                 List.of(View.of("/", 1, 0), View.of("/", 2, 0)),
                 new Readers<>(Csv.in(folder.resolve("out")), View.class, 1).drain().events,
                 "");
+    }
+
+    @Test
+    void aJobThatWouldReadItsResultsForEverIsRefused() throws IOException {
+        Sink<View> sink = FileSink.into(Files.createSymbolicLink(folder.resolve("link"), folder));
+        assertFails("the input 'in' reads the results of the output 'out' again", copy(JsonLines.in(folder), sink));
+        for (FileSource<?> source :
+                List.of(JsonLines.in(folder).once(), JsonLines.in(folder).matching("*.log"))) {
+            assertFalse(copy(source, sink).dryRun().notes().toString().contains("again; write"));
+        }
     }
 
     @Test

@@ -2,13 +2,19 @@ package dev.hypha.stream.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.StreamException;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,7 +43,10 @@ class CsvTest {
                 "\uFEFFSales by price, March;;\r\n;;\r\nPRICE;Shop Name;count\r\n1,5;Köln;\r\n;;\r\n",
                 "Price\rnote\tshop_name\tprice\r\"a\rb\"\t Köln \t1.50\r",
                 "\"shopname\"|\"price\"\n\"Köln\"|\"1,5\"|\n\"shopname\"|\"price\"\n",
-                "shopName   price\nKöln       1.5\n"
+                "shopName   price\nKöln       1.5\n",
+                "\uFEFF\"shopName\",\"price\"\n\uFEFF\"shopName\",\"price\"\nKöln,1.5\n",
+                "shopName,price,count\nKöln,1.5,NULL\n",
+                "shopName\tprice\tcount\nKöln\t1.5\t\\N\n"
             })
     void filesAreReadAsSpreadsheetsSaveThem(String text) throws IOException {
         Readers<Sale> readers = read(text, TextFormat.OPEN);
@@ -74,6 +83,47 @@ class CsvTest {
         assertEquals(List.of(SALE, SALE), readers.events);
         assertTrue(readers.reasons().getFirst().startsWith(reason), readers.reasons()::toString);
         assertEquals(row, new String(readers.broken.getFirst().bytes(), UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a;1,5;3|a;1.250;3|the field 'price' may be a fraction or have separators of thousands",
+                "a;1;3|a;1;1.000|the field 'count' may have a separator of thousands",
+                "a;1;|Smith;1;2;|it has 4 cells for 3 columns"
+            })
+    void theRowsAboveShowThatARowIsAmbiguous(String above, String row, String reason) throws IOException {
+        String text = "shopName;price;count\n" + above + "\n" + row + "\n";
+        Readers<Sale> readers = read(text.replace(';', '\t'), TextFormat.OPEN);
+        assertEquals(1, readers.events.size());
+        assertTrue(readers.reasons().getFirst().startsWith(reason), readers.reasons()::toString);
+    }
+
+    @Test
+    void aSecondHeaderInAnotherOrderEndsTheJob() {
+        StreamException refusal = assertThrows(
+                StreamException.class, () -> read("shopName,price\n1,2\nprice,shopName\n1,2\n", TextFormat.OPEN));
+        assertTrue(refusal.getMessage().matches(".*line 3 of .* it is a second header.*"), refusal::getMessage);
+    }
+
+    record Invoice(boolean paid, LocalDate due, Instant sent) {}
+
+    @Test
+    void anExportHasItsOwnFlagsDatesAndNames() throws IOException {
+        Files.writeString(
+                folder.resolve("a"), "paid;Fällig;sent\nt;01.03.2026 00:00;01.03.2026 13:00\nf;30.02.2026 00:00;0\n");
+        EventFormat values = EventFormat.DEFAULT
+                .timePattern("dd.MM.yyyy HH:mm")
+                .timeZone(ZoneId.of("Europe/Berlin"))
+                .field("due", "fällig");
+        Readers<Invoice> readers = new Readers<>(Csv.<Invoice>in(folder).values(values), Invoice.class, 1).drain();
+        assertEquals(
+                List.of(new Invoice(true, LocalDate.of(2026, 3, 1), Instant.parse("2026-03-01T12:00:00Z"))),
+                readers.events);
+        assertTrue(
+                readers.reasons().getFirst().startsWith("the field 'fällig' must be a date"),
+                readers.reasons()::toString);
     }
 
     @Test

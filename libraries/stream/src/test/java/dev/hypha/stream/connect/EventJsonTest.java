@@ -1,18 +1,26 @@
 package dev.hypha.stream.connect;
 
+import static dev.hypha.stream.Bags.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.EventJson;
+import dev.hypha.text.Options;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +67,9 @@ class EventJsonTest {
                 "{'id':1,'at':'2026-02-30T00:00:00Z'}|the field 'at' must be a time",
                 "{'id':1,'at':'2026-02-03T00:00:00'}|the field 'at' must be a time",
                 "{'id':1,'at':1772366400.5}|the field 'at' must be a time",
+                "{'id':1,'at':1772366400000000000}|the field 'at' must be a time",
+                "{'id':1,'at':'1772366400000000'}|the field 'at' must be a time",
+                "{'ID':'x'}|the field 'ID' must be a whole number",
                 "{'id':1,'views':[null]}|the field 'views[0]' is null",
                 "{'id':1,'views':[{'user':1,'at':1}]}|the field 'views[0].page' is missing",
                 "{'id':1,'views':[{'page':null,'user':1,'at':1}]}|the field 'views[0].page' is null",
@@ -99,6 +110,80 @@ class EventJsonTest {
                 + "'views':[{'page':'\\n','user':1,'at':0}]}");
         assertEquals(Optional.of(new BigDecimal("0.10")), order.sum());
         assertEquals(order, read(new String(json.write(order), UTF_8)));
+    }
+
+    record Coupon(long orderId, Optional<String> couponCode, Optional<DayOfWeek> type) {
+        public String getSecret() {
+            return "sesame";
+        }
+    }
+
+    private static <T> T read(Class<T> type, EventFormat format, String text) {
+        byte[] bytes = text.replace('\'', '"').getBytes(UTF_8);
+        return new EventJson<>(DataType.of(type), format).read(bytes, 0, bytes.length);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'order_id':1,'coupon_code':'A'}",
+                "{'Order ID':1,'COUPON-CODE':'A','@type':'order','score':NaN}",
+                "{'order_id':{},'orderId':1,'couponCode':'A','coupon_code':'B'}",
+                "{'couponCode':'B','orderId':1,'couponCode':'A'}"
+            })
+    void namesMatchAsInCsvAndTheExactOrLastOneCounts(String text) {
+        assertEquals(new Coupon(1, Optional.of("A"), Optional.empty()), read(Coupon.class, EventFormat.DEFAULT, text));
+    }
+
+    @Test
+    void aRecordIsWrittenWithItsFieldsAlone() {
+        Coupon coupon = read(Coupon.class, EventFormat.DEFAULT, "{'orderId':1,'type':'monday'}");
+        assertEquals(
+                "{\"orderId\":1,\"couponCode\":null,\"type\":\"MONDAY\"}",
+                new String(new EventJson<>(DataType.of(Coupon.class)).write(coupon), UTF_8));
+    }
+
+    record Entry(
+            @JsonProperty("@timestamp") Instant at,
+            @JsonAlias("lvl") String level) {}
+
+    @Test
+    void annotationsOfJacksonNameFields() {
+        assertEquals(
+                new Entry(Instant.EPOCH, "a"), read(Entry.class, EventFormat.DEFAULT, "{'@timestamp':0,'lvl':'a'}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "time-unit|seconds|1772366400.5",
+                "time-unit|us|1772366400500000",
+                "time-unit|Nanoseconds|'1772366400500000000'",
+                "time-zone|Europe/Berlin|'2026-03-01 13:00:00.5'",
+                "time-zone|Europe/Berlin|'2026-03-01T12:00:00.5Z'",
+                "time-pattern|dd/MMM/yyyy:HH:mm:ss.S Z|'01/Mar/2026:07:00:00.5 -0500'"
+            })
+    void optionsSayHowTimesAndNamesAreWritten(String option, String value, String time) {
+        EventFormat format = EventFormat.of(
+                new Options("", Map.of(option, value, "fields", Map.of("at", "@timestamp")), Assertions::fail));
+        assertEquals(
+                new View("/", 1, Instant.parse("2026-03-01T12:00:00.5Z")),
+                read(View.class, format, "{'page':'/','user':1,'at':'no','@timestamp':" + time + "}"));
+    }
+
+    @Test
+    void wrongOptionsAreNamed() {
+        List<String> problems = new ArrayList<>();
+        EventFormat format = EventFormat.of(new Options(
+                "", Map.of("time-unit", "days", "time-zone", "Berlin", "fields", Map.of("when", "t")), problems::add));
+        assertContains("time-unit must be seconds", problems);
+        assertContains("time-zone must be a zone", problems);
+        assertContains(
+                "View has no field 'when', only [page, user, at]",
+                assertThrows(IllegalArgumentException.class, () -> read(View.class, format, "{}")));
+        assertContains("was 'dd.bb'", assertThrows(IllegalArgumentException.class, () -> format.timePattern("dd.bb")));
     }
 
     @Test

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Many files, many lines and fast rotations. The build runs short forms, and `-Dhypha.trial=true` the full ones.
 @Timeout(900)
+@Tag("trial")
 class FilesTrialTest {
     static final boolean FULL = Boolean.getBoolean("hypha.trial");
 

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills processes that write to a file sink: twice in the build, and 50 times with `-Dhypha.trial=true`.
 @Timeout(900)
+@Tag("trial")
 class KilledSinkTrialTest {
     @TempDir
     Path folder;

@@ -80,7 +80,11 @@ public final class DriverTask {
                     job,
                     new ClusterWorkerGroup(task, master, plan.staffing(), work),
                     new Driver.Environment(
-                            InstantSource.system(), new SecureRandom(), Thread::startVirtualThread, this::note));
+                            InstantSource.system(),
+                            new SecureRandom(),
+                            Thread::startVirtualThread,
+                            this::note,
+                            this::warn));
             progress = driver::progress;
             master.begin(driver::order);
             driver.run();
@@ -99,6 +103,11 @@ public final class DriverTask {
                     ? new StreamPlan.Ending(plain.how(), plain.failure(), progress.get())
                     : plain;
         }
+    }
+
+    private void warn(String line) {
+        LOG.warn("job {}: {}", plan.name(), line);
+        master.note(line);
     }
 
     private void note(String line) {

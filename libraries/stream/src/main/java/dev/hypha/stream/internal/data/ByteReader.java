@@ -1,7 +1,5 @@
 package dev.hypha.stream.internal.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +91,6 @@ public final class ByteReader {
 
     public String text() {
         int from = skip(length());
-        return new String(bytes, from, at - from, UTF_8);
+        return Texts.of(bytes, from, at);
     }
 }

@@ -1,7 +1,5 @@
 package dev.hypha.stream.internal.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -69,7 +67,7 @@ public final class ByteWriter {
     }
 
     public ByteWriter text(String value) {
-        return block(value.getBytes(UTF_8));
+        return block(Texts.bytes(value));
     }
 
     /// Moves the bytes of another writer here, as [#block] writes them.

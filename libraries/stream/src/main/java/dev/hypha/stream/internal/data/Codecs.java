@@ -51,8 +51,7 @@ public final class Codecs {
         } else if (raw == Optional.class) {
             return new Maybe(argument.apply(0));
         } else if (raw.isSealed()) {
-            return new Alternatives(leaves(raw)
-                    .distinct()
+            return new Alternatives(alternatives(raw)
                     .collect(Collectors.toMap(
                             Class::getSimpleName,
                             each -> of(TypeFactory.defaultInstance().constructType(each), where, depth + 1))));
@@ -64,6 +63,11 @@ public final class Codecs {
                                 where + " has the type " + raw.getTypeName()
                                         + ", which cannot be stored; use records, enums, sealed interfaces, numbers,"
                                         + " texts, times, List, Set, Map or Optional, and give type arguments with DataType.of"));
+    }
+
+    /// The records and enums below a sealed type.
+    public static Stream<Class<?>> alternatives(Class<?> sealed) {
+        return leaves(sealed).distinct();
     }
 
     private static Stream<Class<?>> leaves(Class<?> type) {

@@ -39,7 +39,13 @@ public final class Driver {
     ///
     /// @param background commits checkpoints
     /// @param log receives the lines of the job's log
-    public record Environment(InstantSource clock, RandomGenerator random, Executor background, Consumer<String> log) {}
+    /// @param warnings receives those of its lines that tell of late or broken events, or of a failing sink
+    public record Environment(
+            InstantSource clock,
+            RandomGenerator random,
+            Executor background,
+            Consumer<String> log,
+            Consumer<String> warnings) {}
 
     private final Job job;
     private final WorkerGroup workerGroup;
@@ -59,7 +65,7 @@ public final class Driver {
         this.workerGroup = workerGroup;
         this.environment = environment;
         this.resumption = new Resumption(job);
-        this.monitor = new Monitor(job, environment.log);
+        this.monitor = new Monitor(job, environment.log, environment.warnings);
     }
 
     /// Pauses, resumes or stops the job. A stop is final.

@@ -28,6 +28,9 @@ final class EventClock {
         }
     }
 
+    /// Events that are read this soon after their time are current.
+    private static final long CURRENT_MILLIS = 60_000;
+
     private final List<InputRules> inputs;
     private final Map<String, Latest> latest = new HashMap<>();
 
@@ -37,6 +40,8 @@ final class EventClock {
     private long time;
     private Optional<Holder> holder = Optional.empty();
     private boolean hasEnded;
+    /// For how long the clock still waits before event time follows it.
+    private long clockWait;
 
     EventClock(List<InputRules> inputs, Resumption.Point point) {
         this.inputs = inputs;
@@ -55,6 +60,7 @@ final class EventClock {
         List<Holder> holders = new ArrayList<>();
         List<InputRules> open = new ArrayList<>();
         Latest overall = Latest.NONE;
+        long age = Long.MAX_VALUE;
         for (int index = 0; index < inputs.size(); index++) {
             InputRules input = inputs.get(index);
             Report.OfInput report = barrier.input(index);
@@ -63,6 +69,7 @@ final class EventClock {
             latest.put(input.step().label(), newest);
             if (input.isTimed()) {
                 overall = overall.max(new Latest(allowed(input, newest), newest.seenAt()));
+                age = Math.min(age, age(input, newest));
             } else if (report.supply() == Supply.CAUGHT_UP) {
                 // It has no time to advance by, so it holds event time back only until it is first read to its end.
                 loaded.add(input);
@@ -79,22 +86,40 @@ final class EventClock {
             }
         }
         hasEnded = open.isEmpty();
+        // Old events may arrive in portions, and the pause between two says nothing about event time.
+        long delay = age <= CURRENT_MILLIS || age == Long.MAX_VALUE ? 0 : age;
+        long silence = overall.time() == Long.MIN_VALUE ? 0 : now - overall.seenAt();
+        clockWait = Math.max(0, delay - silence);
         holder = holders.stream().min(Comparator.comparingLong(Holder::time));
-        time = Math.max(time, holder.isPresent() ? holder.get().time() : unheld(open, overall, now));
+        time = Math.max(
+                time, holder.isPresent() ? holder.get().time() : unheld(open, overall, Math.max(0, silence - delay)));
     }
 
-    private long unheld(List<InputRules> open, Latest overall, long now) {
+    /// How old the latest event of an input was when it was read.
+    private static long age(InputRules input, Latest newest) {
+        if (newest.time() == Long.MIN_VALUE) {
+            return Long.MAX_VALUE;
+        }
+        return input.takesAllAsCurrent() ? 0 : newest.seenAt() - newest.time();
+    }
+
+    /// @param passed the time by which event time may follow the clock
+    private long unheld(List<InputRules> open, Latest overall, long passed) {
         if (hasEnded
                 || (inputs.stream().anyMatch(InputRules::isTimed)
                         && open.stream().noneMatch(InputRules::isTimed))) {
             return Long.MAX_VALUE;
         }
         boolean follows = overall.time() != Long.MIN_VALUE && inputs.stream().allMatch(InputRules::followsClock);
-        return overall.time() + (follows ? now - overall.seenAt() : 0);
+        return overall.time() + (follows ? passed : 0);
     }
 
     long time() {
         return time;
+    }
+
+    long clockWait() {
+        return clockWait;
     }
 
     long latestEvent() {

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Says in sentences why a window has not closed, and what limits the speed of a job.
@@ -62,7 +63,7 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
         if (seen.eventTime() != Long.MAX_VALUE && seen.eventTime() > now + AHEAD_MILLIS) {
             sentences.add(
                     "Event time is " + span(seen.eventTime() - now)
-                            + " ahead of the clock. If an event had a wrong time, filter such events, and start from a savepoint before it.");
+                            + " ahead of the clock. If an event had a wrong time, filter such events, and resume the job with --reset-event-time.");
         }
         return sentences;
     }
@@ -149,6 +150,10 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
             return Optional.of("its results are still being computed");
         } else if (seen.holder().isPresent()) {
             return seen.holder().map(holder -> holder(holder, due));
+        } else if (seen.clockWait() > 0 && plan.inputs().stream().allMatch(InputRules::followsClock)) {
+            return Optional.of(
+                    "all inputs are silent, and their last events were old, so more may follow; the clock waits for another "
+                            + span(seen.clockWait()) + ", unless the program calls withClock");
         }
         return Optional.of(
                 plan.inputs().stream().allMatch(InputRules::followsClock)
@@ -208,7 +213,19 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                 + ": " + aside
                 + (isKept
                         ? ", written aside."
-                        : ", in no result; allow more disorder in timedBy, or keep them with lateTo."));
+                        : ", in no result of the windows that they missed; " + remedyForLate()
+                                + ", or keep them with lateTo."));
+    }
+
+    private String remedyForLate() {
+        if (seen.eventTime() != Long.MAX_VALUE && seen.eventTime() > seen.now() + AHEAD_MILLIS) {
+            return "event time is ahead of the clock, so resume the job with --reset-event-time";
+        }
+        boolean hasSilent = IntStream.range(0, plan.inputs().size())
+                .anyMatch(index -> !seen.barrier().input(index).leftOut().isEmpty());
+        return hasSilent
+                ? "wait longer for silent partitions with leftOutAfter, allow more disorder in timedBy"
+                : "allow more disorder in timedBy";
     }
 
     private Stream<Report.OfOutput> outputs(Step step) {

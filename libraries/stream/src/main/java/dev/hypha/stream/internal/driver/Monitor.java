@@ -31,6 +31,7 @@ final class Monitor {
 
     private final Job job;
     private final Consumer<String> log;
+    private final Consumer<String> warnings;
     private final Map<Integer, Long> warnedAt = new HashMap<>();
     private final Map<Integer, String> warned = new HashMap<>();
     private final AtomicLong recoveries = new AtomicLong();
@@ -39,9 +40,10 @@ final class Monitor {
     private volatile String obstacle = "";
     private boolean isNewExecution;
 
-    Monitor(Job job, Consumer<String> log) {
+    Monitor(Job job, Consumer<String> log, Consumer<String> warnings) {
         this.job = job;
         this.log = log;
+        this.warnings = warnings;
     }
 
     Phase phase() {
@@ -99,6 +101,7 @@ final class Monitor {
                 now,
                 execution.last(),
                 execution.clock.time(),
+                execution.clock.clockWait(),
                 execution.clock.holder(),
                 execution.point.base(),
                 execution.checkpoints.last(),
@@ -122,7 +125,7 @@ final class Monitor {
                         && seen.now() - WARNING_MILLIS >= warnedAt.getOrDefault(step.index(), Long.MIN_VALUE)) {
                     warned.put(step.index(), warning);
                     warnedAt.put(step.index(), seen.now());
-                    log.accept(warning);
+                    warnings.accept(warning);
                 }
             });
         }

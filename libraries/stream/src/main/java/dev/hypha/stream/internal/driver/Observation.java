@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 /// The state of an execution after a round. It does not change.
 ///
+/// @param clockWait for how long the clock still waits before event time follows it
 /// @param base the checkpoint from which the execution began
 /// @param checkpoint the newest one
 /// @param fullMillis for how long in all each output has kept the job from reading, by its step
@@ -16,6 +17,7 @@ record Observation(
         long now,
         Barrier barrier,
         long eventTime,
+        long clockWait,
         Optional<EventClock.Holder> holder,
         Checkpoint base,
         Checkpoint checkpoint,

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Json;
 import dev.hypha.stream.internal.data.RecordAccess;
 import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.stream.internal.files.values.StrictJson;
+import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Optional;
@@ -24,29 +26,35 @@ public final class CsvEncoder {
     private static final Pattern FORMULA = Pattern.compile("[\t\r]|\\s*[=+@-]");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^\\s|\\s$");
 
-    private record Cell(String name, Function<Object, Optional<?>> value) {}
+    private record Cell(String name, JavaType type, Function<Object, Optional<?>> value) {}
 
     private CsvEncoder() {}
 
-    public static <T> LineEncoder<T> of(DataType<T> type) {
-        List<Cell> cells = cells(new Cell("", Optional::of), Json.MAPPER.constructType(type.type()), List.of());
+    public static <T> LineEncoder<T> of(DataType<T> type, boolean escapesFormulas) {
+        List<Cell> cells = cells(new Cell("", Json.MAPPER.constructType(type.type()), Optional::of), List.of());
         String header = cells.stream()
                 .map(cell -> cell.name.isEmpty() ? "value" : cell.name)
                 .collect(Collectors.joining(",", "", "\n"));
         return new LineEncoder<>(EXTENSION, header, result -> {
             String row = cells.stream()
-                    .map(cell -> cell.value.apply(result).map(CsvEncoder::text).orElse(""))
+                    .map(cell -> cell.value
+                            .apply(result)
+                            .map(value -> text(value, cell.type, escapesFormulas))
+                            .orElse(""))
                     .collect(Collectors.joining(","));
             // Readers pass over a row that has only separators.
             return (row.length() < cells.size() ? "\"\"" + row : row).getBytes(UTF_8);
         });
     }
 
-    private static List<Cell> cells(Cell whole, JavaType type, List<JavaType> around) {
+    private static List<Cell> cells(Cell whole, List<JavaType> around) {
+        JavaType type = whole.type;
         if (type.hasRawClass(Optional.class)) {
-            Cell content =
-                    new Cell(whole.name, result -> whole.value.apply(result).flatMap(value -> (Optional<?>) value));
-            return cells(content, type.containedTypeOrUnknown(0), around);
+            Cell content = new Cell(
+                    whole.name,
+                    type.containedTypeOrUnknown(0),
+                    result -> whole.value.apply(result).flatMap(value -> (Optional<?>) value));
+            return cells(content, around);
         } else if (!type.isRecordType() || around.contains(type)) {
             return List.of(whole);
         }
@@ -58,15 +66,14 @@ public final class CsvEncoder {
                     RecordComponent field = access.fields().get(at);
                     Cell part = new Cell(
                             (whole.name.isEmpty() ? "" : whole.name + ".") + field.getName(),
+                            Json.MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings()),
                             result -> whole.value.apply(result).map(record -> access.get(record, at)));
-                    JavaType partType =
-                            Json.MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings());
-                    return cells(part, partType, path).stream();
+                    return cells(part, path).stream();
                 })
                 .toList();
     }
 
-    private static String text(Object value) {
+    private static String text(Object value, JavaType type, boolean escapesFormulas) {
         if (value instanceof Number) {
             return value.toString();
         }
@@ -74,10 +81,20 @@ public final class CsvEncoder {
         if (value instanceof String || Scalar.ALL.containsKey(value.getClass())) {
             text = value.toString();
         } else {
-            JsonNode json = StrictJson.MAPPER.valueToTree(value);
+            JsonNode json = tree(value, type);
             text = json.isValueNode() ? json.asText() : json.toString();
         }
-        String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        String safe = escapesFormulas && FORMULA.matcher(text).lookingAt() ? "'" + text : text;
         return NEEDS_QUOTES.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
+    }
+
+    /// Only the declared type shows that a value is an alternative of a sealed one.
+    private static JsonNode tree(Object value, JavaType type) {
+        try (TokenBuffer tokens = new TokenBuffer(StrictJson.MAPPER, false)) {
+            StrictJson.MAPPER.writerFor(type).writeValue(tokens, value);
+            return StrictJson.MAPPER.readTree(tokens.asParser());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 }

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.data.RecordAccess;
+import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.stream.internal.files.values.StrictJson;
+import dev.hypha.text.NumberColumn;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.Separator;
 import dev.hypha.text.TextFormat;
@@ -36,14 +38,19 @@ public final class CsvFormat<T> implements FileFormat<T> {
     private final boolean hasHeader;
     private final Map<Separator, RowFields> splitters = new LinkedHashMap<>();
 
-    public CsvFormat(DataType<T> events, TextFormat text) {
+    public CsvFormat(DataType<T> events, FileSettings settings) {
+        TextFormat text = settings.text();
         type = events.raw();
         if (!type.isRecord()) {
             throw new IllegalArgumentException("rows of CSV are records, and the program reads " + type.getSimpleName()
                     + "; declare a record, or use the type text");
         }
         access = new RecordAccess(type);
-        fields = access.fields().stream().map(CsvField::of).toList();
+        Map<String, String> renamed = settings.values().namesIn(type);
+        Map<Class<?>, Scalar> scalars = Scalar.all(settings.values());
+        fields = access.fields().stream()
+                .map(field -> CsvField.of(field, renamed, scalars))
+                .toList();
         names = fields.stream().map(CsvField::name).toList();
         hasHeader = text.header().orElse(true);
         text.separator()
@@ -104,6 +111,9 @@ public final class CsvFormat<T> implements FileFormat<T> {
         private final List<String> header;
         private final List<List<Integer>> columns;
         private final Optional<String> fault;
+        private final List<NumberColumn> numbers;
+        /// The most cells of a row since the file was opened.
+        private int widest;
 
         Rows(Separator separator, RowFields splitter, List<String> first) {
             this.separator = separator;
@@ -111,6 +121,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
             width = first.size();
             header = hasHeader ? first : names;
             columns = fields.stream().map(field -> field.columnsIn(header)).toList();
+            numbers = fields.stream().map(_ -> splitter.numberColumn()).toList();
             fault = IntStream.range(0, fields.size())
                     .filter(at -> columns.get(at).isEmpty()
                             ? !fields.get(at).isOptional()
@@ -134,18 +145,45 @@ public final class CsvFormat<T> implements FileFormat<T> {
             return Optional.of(separator);
         }
 
+        private boolean isOtherHeader(List<String> cells) {
+            return hasHeader
+                    && width > 1
+                    && cells.size() == width
+                    && header.containsAll(cells)
+                    && cells.containsAll(header);
+        }
+
+        /// Some programs end each row with a separator. In a single row, an empty cell too many is rather the last
+        /// column, moved by a separator within a cell.
+        private boolean isTooWide(List<String> cells) {
+            return cells.size() > header.size()
+                    && (!cells.stream().skip(header.size()).allMatch(String::isEmpty)
+                            || (widest > 0 && cells.size() > widest && mayEndEmpty()));
+        }
+
+        private boolean mayEndEmpty() {
+            return IntStream.range(0, fields.size())
+                    .allMatch(at ->
+                            fields.get(at).mayBeEmpty() || !columns.get(at).contains(header.size() - 1));
+        }
+
         @Override
         public Optional<T> decode(byte[] bytes, int from, int length) {
-            List<String> cells = splitter.split(bytes, from, length);
+            int mark = Lines.markLength(bytes, from, length); // files that were joined keep theirs
+            List<String> cells = splitter.split(bytes, from + mark, length - mark);
             if (cells.isEmpty() || (hasHeader && width > 1 && cells.equals(header))) {
                 return Optional.empty();
             } else if (fault.isPresent()) {
                 throw new IllegalArgumentException(fault.get());
-            } else if (cells.size() > header.size()
-                    && !cells.stream().skip(header.size()).allMatch(String::isEmpty)) {
+            } else if (isOtherHeader(cells)) {
+                throw new LineDecoder.RestUnreadable(
+                        "it is a second header, whose columns " + RowFields.shown(cells.toString())
+                                + " have another order; put the rows from there on into a file of their own");
+            } else if (isTooWide(cells)) {
                 throw new IllegalArgumentException("it has " + cells.size() + " cells for " + header.size()
                         + " columns; put quotes around cells that contain the separator (" + separator + ")");
             }
+            widest = Math.max(widest, cells.size());
             Object[] values = new Object[fields.size()];
             for (int at = 0; at < values.length; at++) {
                 List<Integer> column = columns.get(at);
@@ -153,7 +191,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 if (!isThere && !fields.get(at).isOptional()) {
                     throw new IllegalArgumentException("the field '" + names.get(at) + "' is missing");
                 }
-                values[at] = fields.get(at).read(isThere ? cells.get(column.getFirst()) : "", splitter);
+                values[at] = fields.get(at).read(isThere ? cells.get(column.getFirst()) : "", numbers.get(at));
             }
             try {
                 return Optional.of(Erasure.<T>of(access.create(values)));

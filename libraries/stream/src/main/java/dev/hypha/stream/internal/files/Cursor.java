@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.files;
 
 import dev.hypha.stream.Broken;
 import dev.hypha.stream.Columns;
+import dev.hypha.stream.StreamException;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
@@ -171,6 +172,10 @@ final class Cursor<T> implements Source.Partition<T> {
                 } catch (IllegalArgumentException e) {
                     out.broken(broken(
                             file, base + at, String.valueOf(e.getMessage()), Arrays.copyOfRange(bytes, at, end)));
+                } catch (LineDecoder.RestUnreadable e) {
+                    throw new StreamException(
+                            StreamException.Kind.INPUT,
+                            origin(file, base + at) + " cannot be read: " + e.getMessage() + ", and resume the job");
                 }
                 event.ifPresent(out::emit);
             } else {
@@ -183,6 +188,10 @@ final class Cursor<T> implements Source.Partition<T> {
     }
 
     private Broken broken(OpenFile file, long offset, String reason, byte[] bytes) throws IOException {
-        return Broken.of("line " + counter.lineAt(offset, file, head.lines()) + " of " + seen.name(), reason, bytes);
+        return Broken.of(origin(file, offset), reason, bytes);
+    }
+
+    private String origin(OpenFile file, long offset) throws IOException {
+        return "line " + counter.lineAt(offset, file, head.lines()) + " of " + seen.name();
     }
 }

@@ -10,6 +10,13 @@ import java.util.Optional;
 /// Makes an event of a line of valid UTF-8.
 @FunctionalInterface
 public interface LineDecoder<T> {
+    /// A line after which the following ones would be misread, so that it cannot be set aside.
+    final class RestUnreadable extends RuntimeException {
+        RestUnreadable(String reason) {
+            super(reason);
+        }
+    }
+
     /// Returns the event, or nothing for a line without content.
     ///
     /// @throws IllegalArgumentException if the line is broken, with the reason

@@ -4,6 +4,7 @@ import dev.hypha.stream.Late;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Shape;
+import dev.hypha.text.RowFields;
 import java.time.Instant;
 import java.util.function.Supplier;
 
@@ -15,6 +16,16 @@ public record Aggregation(
     @FunctionalInterface
     public interface Results {
         Object create(Object key, Object window, Object value);
+    }
+
+    /// Describes a sum that has left the range of a `long`.
+    static StreamException overflow(Object key, long time, StepContext context) {
+        return new StreamException(
+                StreamException.Kind.FAILED,
+                "the sum of the " + context.label() + " for the key '"
+                        + RowFields.shown(key.toString()) + "' exceeds 64 bits in the window that contains "
+                        + Instant.ofEpochMilli(time)
+                        + "; filter values that are wrong, or use sumOfDoubles");
     }
 
     @Override
@@ -30,7 +41,7 @@ public record Aggregation(
         };
     }
 
-    void late(Object event, long time, Window missed, StepContext context) {
+    void late(Object event, long time, Window missed, long eventTime, StepContext context) {
         if (failsOnLate) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
@@ -38,6 +49,12 @@ public record Aggregation(
                             + context.label() + " that ends at " + missed.end()
                             + "; allow more disorder in timedBy, or use lateTo");
         }
-        context.setAside(new Late<>(event, missed));
+        if (!context.setAside(new Late<>(event, missed)) && eventTime == Long.MAX_VALUE) {
+            throw new StreamException(
+                    StreamException.Kind.INPUT,
+                    "the job had reached the end of its input and closed all windows, so the " + context.label()
+                            + " cannot count an event of " + Instant.ofEpochMilli(time)
+                            + "; resume it with --reset-event-time or resetEventTime(), or start again under another name");
+        }
     }
 }

@@ -28,6 +28,11 @@ public abstract class KeyedOperator implements Operator {
         return eventTime;
     }
 
+    /// Continues at the event time of a checkpoint.
+    public void restore(long time) {
+        advance(time);
+    }
+
     public final void advance(long time) {
         eventTime = Math.max(eventTime, time);
     }

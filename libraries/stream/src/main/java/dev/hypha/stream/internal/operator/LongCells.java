@@ -9,6 +9,15 @@ import java.util.function.ToLongFunction;
 
 /// Counts, sums, minima or maxima of whole numbers.
 public final class LongCells implements Cells {
+    /// The sum in a slot has left the range of a `long`. The caller knows its key and window.
+    static final class Overflow extends RuntimeException {
+        final int slot;
+
+        Overflow(int slot) {
+            this.slot = slot;
+        }
+    }
+
     private final Fold fold;
     private final ToLongFunction<Object> value;
     private long[] cells = new long[16];
@@ -44,15 +53,20 @@ public final class LongCells implements Cells {
         } else {
             long[] values = batch.longs(value);
             for (int row = 0; row < rows; row++) {
-                into[slots[row]] = combine(into[slots[row]], values[row]);
+                combine(slots[row], values[row]);
             }
         }
     }
 
-    private long combine(long first, long second) {
-        return fold == Fold.MIN
-                ? Math.min(first, second)
-                : fold == Fold.MAX ? Math.max(first, second) : Math.addExact(first, second);
+    private void combine(int slot, long second) {
+        long first = cells[slot];
+        try {
+            cells[slot] = fold == Fold.MIN
+                    ? Math.min(first, second)
+                    : fold == Fold.MAX ? Math.max(first, second) : Math.addExact(first, second);
+        } catch (ArithmeticException e) {
+            throw new Overflow(slot);
+        }
     }
 
     @Override
@@ -62,7 +76,7 @@ public final class LongCells implements Cells {
 
     @Override
     public void merge(int slot, ByteReader in) {
-        cells[slot] = combine(cells[slot], in.number());
+        combine(slot, in.number());
     }
 
     @Override

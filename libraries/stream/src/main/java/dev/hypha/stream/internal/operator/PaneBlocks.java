@@ -121,7 +121,11 @@ final class PaneBlocks {
             while (in.hasMore()) {
                 int slot = keys.read(index, in);
                 cells.grow(keys.size);
-                cells.merge(slot, in);
+                try {
+                    cells.merge(slot, in);
+                } catch (LongCells.Overflow e) {
+                    throw Aggregation.overflow(keys.key(slot), pane, context);
+                }
             }
         }
     }

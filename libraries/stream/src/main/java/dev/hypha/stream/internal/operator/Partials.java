@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Aggregates the events of a worker by pane and key before they are sent. So a frequent key costs its owner no more
 /// than a rare one. If keys hardly repeat, the search for them is left out for a while.
@@ -53,7 +54,15 @@ final class Partials {
             }
         }
         cells.grow(keys.size);
-        cells.add(batch, slots);
+        try {
+            cells.add(batch, slots);
+        } catch (LongCells.Overflow e) {
+            int row = IntStream.range(0, batch.size())
+                    .filter(each -> slots[each] == e.slot)
+                    .findFirst()
+                    .orElseThrow();
+            throw Aggregation.overflow(keys.key(e.slot), times[row], context);
+        }
         sample.take(batch.size(), row -> keys.key(slots[row]));
         events += batch.size();
         if (cells.weight() >= WEIGHT_MAX || (keys instanceof ObjectKeys && keys.size >= OBJECT_KEYS_MAX)) {

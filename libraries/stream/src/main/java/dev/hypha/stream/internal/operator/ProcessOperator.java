@@ -5,6 +5,7 @@ import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Codec;
+import dev.hypha.stream.internal.data.Copies;
 import dev.hypha.stream.internal.data.Shape;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -20,6 +21,7 @@ public final class ProcessOperator extends KeyedOperator {
             KeySelector key,
             Codec events,
             Codec state,
+            Class<?> results,
             boolean isTimed,
             ProcessFunction<Object, Object, Object, Object> function)
             implements KeyedOperator.Blueprint {
@@ -87,6 +89,11 @@ public final class ProcessOperator extends KeyedOperator {
         return timers.nextDue();
     }
 
+    /// Takes `Instant.MAX` as the last millisecond.
+    private static long millis(Instant time) {
+        return time.getEpochSecond() >= Long.MAX_VALUE / 1000 ? Long.MAX_VALUE : time.toEpochMilli();
+    }
+
     private final class KeyContext implements ProcessFunction.Context<Object, Object, Object> {
         private final byte[] key;
         private final byte[] stored;
@@ -142,19 +149,21 @@ public final class ProcessOperator extends KeyedOperator {
             if (!definition.isTimed) {
                 throw new IllegalStateException(
                         "timers need the times of events; call timedBy or timedByArrival on the input");
-            } else if (at.toEpochMilli() <= lastTimer) {
-                timers.set(at.toEpochMilli(), key);
+            } else if (millis(at) <= lastTimer) {
+                timers.set(millis(at), key);
             }
         }
 
         @Override
         public void cancelTimer(Instant at) {
-            timers.cancel(at.toEpochMilli(), key);
+            timers.cancel(millis(at), key);
         }
 
         @Override
         public void emit(Object result) {
-            context.emit(result, time);
+            // The result may be the state, which the next event changes. A window after this step needs a time that has
+            // an end.
+            context.emit(Copies.of(result, definition.results), Math.min(time, Timing.TIME_MAX));
         }
     }
 }

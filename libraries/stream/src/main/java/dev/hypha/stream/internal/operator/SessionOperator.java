@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
 /// Aggregates sessions. Each event begins a session of its own; the owner of its key merges those that overlap.
@@ -24,11 +26,19 @@ final class SessionOperator extends KeyedOperator {
         }
     }
 
+    /// The bounds of a stored session.
+    private record Span(long start, long end) {}
+
+    private static final int LATEST_MAX = 1 << 16;
+
     private final Aggregation aggregation;
     private final long gap;
     private final Cells cells;
     private final Timers timers;
     private final ByteWriter scratch = new ByteWriter();
+    /// The latest session of the most recent keys. Each extension of a session leaves a deleted entry, and a search in
+    /// RocksDB would pass them all.
+    private final SequencedMap<ByteBuffer, Span> latest = new LinkedHashMap<>();
 
     SessionOperator(StepContext context, Aggregation aggregation, long gap) {
         super(context);
@@ -48,7 +58,7 @@ final class SessionOperator extends KeyedOperator {
         for (int row = 0; row < batch.size(); row++) {
             long time = batch.times()[row];
             if (time < eventTime()) {
-                aggregation.late(batch.rows()[row], time, Window.of(time, time + gap), context);
+                aggregation.late(batch.rows()[row], time, Window.of(time, time + gap), eventTime(), context);
             } else {
                 cells.write(row, scratch);
                 aggregation
@@ -70,7 +80,16 @@ final class SessionOperator extends KeyedOperator {
                         .add(Session.read(in));
             }
         }
-        byKey.forEach((key, sessions) -> add(Bytes.of(key), sessions));
+        byKey.forEach((key, sessions) -> {
+            try {
+                add(Bytes.of(key), sessions);
+            } catch (LongCells.Overflow e) {
+                throw Aggregation.overflow(
+                        aggregation.key().codec().read(new ByteReader(Bytes.of(key))),
+                        sessions.getFirst().start,
+                        context);
+            }
+        });
     }
 
     private void add(byte[] key, List<Session> sessions) {
@@ -91,21 +110,30 @@ final class SessionOperator extends KeyedOperator {
     private void store(byte[] key, long from, long to) {
         long start = from;
         long end = to;
+        Span known = latest.remove(ByteBuffer.wrap(key));
+        boolean isLatest = known != null && from >= known.start;
         // Sessions are stored by their ends, and one that ends at this start does not overlap it.
-        byte[] first = stored(key, from + 1);
-        byte[] last = stored(key, Long.MAX_VALUE);
-        for (var entry = context.store().first(first, last);
-                entry.isPresent();
-                entry = context.store().first(first, last)) {
-            Session other = Session.read(new ByteReader(entry.get().getValue()));
-            if (other.start >= end) {
-                break;
-            }
+        Optional<Session> next = isLatest
+                ? Optional.ofNullable(known)
+                        .filter(span -> span.end > from)
+                        .flatMap(span -> context.store().get(stored(key, span.end)))
+                        .map(ByteReader::new)
+                        .map(Session::read)
+                : firstEndingAfter(key, from);
+        while (next.isPresent() && next.get().start < end) {
+            Session other = next.get();
             start = Math.min(start, other.start);
             end = Math.max(end, other.end);
             merge(other);
-            context.store().delete(entry.get().getKey());
+            context.store().delete(stored(key, other.end));
             timers.cancel(other.end - 1, key);
+            next = isLatest ? Optional.empty() : firstEndingAfter(key, other.end);
+        }
+        if (next.isEmpty()) {
+            latest.put(ByteBuffer.wrap(key), new Span(start, end));
+            if (latest.size() > LATEST_MAX) {
+                latest.pollFirstEntry();
+            }
         }
         cells.write(0, scratch);
         context.store()
@@ -117,6 +145,12 @@ final class SessionOperator extends KeyedOperator {
                                 .drain(scratch)
                                 .take());
         timers.set(end - 1, key);
+    }
+
+    private Optional<Session> firstEndingAfter(byte[] key, long time) {
+        return context.store()
+                .first(stored(key, time + 1), stored(key, Long.MAX_VALUE))
+                .map(entry -> Session.read(new ByteReader(entry.getValue())));
     }
 
     private byte[] stored(byte[] key, long end) {
@@ -143,6 +177,7 @@ final class SessionOperator extends KeyedOperator {
             Session session =
                     Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
             context.store().delete(stored);
+            latest.remove(ByteBuffer.wrap(key), new Span(session.start, session.end));
             begin();
             merge(session);
             Object decoded = aggregation.key().codec().read(new ByteReader(key));

@@ -64,7 +64,8 @@ final class Timers {
 
     /// See [KeyedOperator#nextDue].
     long nextDue() {
-        return first().map(timer -> StoredKeys.afterSection(timer.getKey()).sortable() + 1)
+        return first().map(timer -> StoredKeys.afterSection(timer.getKey()).sortable())
+                .map(time -> time == Long.MAX_VALUE ? time : time + 1)
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -73,7 +74,7 @@ final class Timers {
         for (var timer = first(); timer.isPresent(); timer = first()) {
             ByteReader in = StoredKeys.afterSection(timer.get().getKey());
             long time = in.sortable();
-            if (time >= eventTime) {
+            if (time >= eventTime && eventTime != Long.MAX_VALUE) {
                 break;
             } else if (!context.hasRoom()) {
                 return false;

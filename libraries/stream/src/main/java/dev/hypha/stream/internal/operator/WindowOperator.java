@@ -12,7 +12,7 @@ final class WindowOperator extends KeyedOperator {
     private final Windowing.Grid grid;
     private final Partials partials;
     private final PaneBlocks blocks;
-    private final Batch punctual = new Batch();
+    private final Batch counted = new Batch();
 
     /// For each partition, the end of the last window that has fired, and of the next one.
     private final long[] fired = new long[Partitions.COUNT];
@@ -48,6 +48,28 @@ final class WindowOperator extends KeyedOperator {
         return time < eventTime() && grid.endAfter(time) <= eventTime();
     }
 
+    /// Whether a sliding window that contains a time has not closed yet.
+    private boolean hasOpenWindow(long time) {
+        return eventTime() != Long.MAX_VALUE && grid.start(grid.endAfter(eventTime())) <= time;
+    }
+
+    @Override
+    public void restore(long time) {
+        super.restore(time);
+        // Only a reset of event time goes back behind windows that have fired.
+        for (int partition = 0; partition < Partitions.COUNT; partition++) {
+            if (fired[partition] > time) {
+                setFired(partition, time);
+                schedule(partition);
+            }
+        }
+    }
+
+    private void setFired(int partition, long time) {
+        fired[partition] = time;
+        context.store().put(firedKey(partition), new ByteWriter().number(time).take());
+    }
+
     @Override
     public void accept(Batch batch) {
         if (!isLate(batch.earliest())) {
@@ -58,13 +80,14 @@ final class WindowOperator extends KeyedOperator {
             long time = batch.times()[row];
             if (isLate(time)) {
                 long end = grid.endAfter(time);
-                aggregation.late(batch.rows()[row], time, Window.of(grid.start(end), end), context);
-            } else {
-                punctual.add(batch.rows()[row], time);
+                aggregation.late(batch.rows()[row], time, Window.of(grid.start(end), end), eventTime(), context);
+            }
+            if (!isLate(time) || hasOpenWindow(time)) {
+                counted.add(batch.rows()[row], time);
             }
         }
-        partials.add(punctual, sample);
-        punctual.clear();
+        partials.add(counted, sample);
+        counted.clear();
     }
 
     @Override
@@ -79,7 +102,11 @@ final class WindowOperator extends KeyedOperator {
         for (ByteReader in : mail) {
             while (in.hasMore()) {
                 int partition = in.octet();
-                blocks.add(partition, in.number(), in.block());
+                long pane = in.number();
+                if (isLate(pane)) { // its closed windows must not fire, though they were empty in this partition
+                    setFired(partition, Math.max(fired[partition], Math.min(due[partition] - 1, eventTime())));
+                }
+                blocks.add(partition, pane, in.block());
                 schedule(partition);
             }
         }
@@ -110,11 +137,7 @@ final class WindowOperator extends KeyedOperator {
                         (key, value) -> context.emit(aggregation.results().create(key, window, value), end - 1));
                 blocks.deleteBefore(partition, stillNeeded);
                 if (stillNeeded < end) { // the remaining panes do not show that this window has fired
-                    fired[partition] = end;
-                    context.store()
-                            .put(
-                                    firedKey(partition),
-                                    new ByteWriter().number(end).take());
+                    setFired(partition, end);
                 }
                 schedule(partition);
             }

@@ -9,6 +9,8 @@ public final class InputRules {
     private long disorder;
     private long silence = Duration.ofSeconds(30).toMillis();
     private boolean followsClock = true;
+    private boolean takesAllAsCurrent;
+    private boolean hasRealClock = true;
 
     InputRules(Step step) {
         this.step = step;
@@ -45,6 +47,25 @@ public final class InputRules {
 
     public void stopClock() {
         followsClock = false;
+    }
+
+    /// Lets the clock follow the events at once, however old they are.
+    public void takeAllAsCurrent() {
+        takesAllAsCurrent = true;
+    }
+
+    public boolean takesAllAsCurrent() {
+        return takesAllAsCurrent;
+    }
+
+    /// Notes that the clock is virtual, so that events are not compared with it.
+    public void simulate() {
+        hasRealClock = false;
+        takesAllAsCurrent = true;
+    }
+
+    public boolean hasRealClock() {
+        return hasRealClock;
     }
 
     public boolean followsClock() {

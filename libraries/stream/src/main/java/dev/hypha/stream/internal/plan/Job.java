@@ -29,12 +29,14 @@ public record Job(
     /// @param dropped the names whose state may be dropped if it does not fit
     /// @param duplicatesFrom the checkpoint from which the job may continue although later results were published,
     ///     or 0
-    public record Resume(String savepoint, String submission, Set<String> dropped, long duplicatesFrom) {
+    /// @param resetsEventTime whether event time begins anew if it is far ahead of the clock, or the job had ended
+    public record Resume(
+            String savepoint, String submission, Set<String> dropped, long duplicatesFrom, boolean resetsEventTime) {
         public static final Resume PLAIN = dropping(Set.of());
 
         /// Continues from the job's own checkpoint, and may drop the states with these names.
         public static Resume dropping(Set<String> dropped) {
-            return new Resume("", "", dropped, 0);
+            return new Resume("", "", dropped, 0, false);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.hypha.stream.spi.TransactionalSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Checks that the sources and sinks of a job fit its program and its delivery.
 public final class PlanCheck {
@@ -37,6 +38,7 @@ public final class PlanCheck {
                 mistakes.add(step.label() + ": " + e.getMessage());
             }
         }
+        mistakes.addAll(Feedback.endless(plan));
         refuse(StreamException.Kind.PROGRAM, mistakes, "");
         if (delivery == Delivery.EXACTLY_ONCE) {
             refuse(
@@ -48,12 +50,12 @@ public final class PlanCheck {
 
     /// What the job's user should know although it can run.
     public static List<String> notes(Plan plan) {
-        return plan.inputs().stream()
+        Stream<String> losses = plan.inputs().stream()
                 .map(InputRules::step)
                 .filter(step -> !plan.source(step).isReplayable())
                 .map(step -> "the " + step.label()
-                        + " cannot be read again: a lost worker loses its events since the last checkpoint")
-                .toList();
+                        + " cannot be read again: a lost worker loses its events since the last checkpoint");
+        return Stream.concat(losses, Feedback.all(plan).stream()).toList();
     }
 
     private static void compare(

@@ -6,6 +6,7 @@ import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.stream.Delivery;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.internal.driver.Driver;
+import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.PlanCheck;
@@ -52,6 +53,7 @@ public final class Simulator implements AutoCloseable {
                 .forEach(name -> plan.sources().put(name, inputs.computeIfAbsent(name, _ -> new MemorySource(random))));
         plan.names("output")
                 .forEach(name -> plan.sinks().put(name, outputs.computeIfAbsent(name, _ -> new MemorySink())));
+        plan.inputs().forEach(InputRules::simulate);
         PlanCheck.check(plan, delivery);
         return new Job(
                 "simulation",
@@ -66,7 +68,8 @@ public final class Simulator implements AutoCloseable {
 
     private void startDriver() {
         workerGroup = new SimulatedWorkerGroup(job, random, background::add);
-        driver = new Driver(job, workerGroup, new Driver.Environment(() -> now, random, background::add, _ -> {}));
+        driver = new Driver(
+                job, workerGroup, new Driver.Environment(() -> now, random, background::add, _ -> {}, _ -> {}));
     }
 
     public MemorySource input(String name) {

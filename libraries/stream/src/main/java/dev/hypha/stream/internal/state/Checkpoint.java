@@ -94,6 +94,22 @@ public record Checkpoint(
         return shares.stream().flatMap(share -> share.unpublished.stream());
     }
 
+    /// The same state, without any event time.
+    Checkpoint withoutEventTime() {
+        return new Checkpoint(
+                version,
+                scope,
+                number,
+                history,
+                new Moment(moment.round, moment.now, Long.MIN_VALUE, Map.of()),
+                shapes,
+                layouts,
+                totals,
+                shares.stream()
+                        .map(share -> new Share(share.state, share.positions, Map.of(), share.unpublished))
+                        .toList());
+    }
+
     Checkpoint movedTo(String other) {
         return new Checkpoint(version, other, number, history, moment, shapes, layouts, totals, shares);
     }

@@ -7,6 +7,7 @@ import dev.hypha.stream.StreamPreview;
 import dev.hypha.stream.StreamPreview.State;
 import dev.hypha.stream.StreamPreview.Verdict;
 import dev.hypha.stream.internal.data.Shape;
+import dev.hypha.stream.internal.operator.Timing;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.PlanCheck;
@@ -113,8 +114,11 @@ public final class Resumption {
         // A job that goes back gets a new history, because the markers of its old lanes could make sinks ignore its
         // results.
         boolean continues = base.number() > 0 && !fromSavepoint && !consents && own.number() == newest;
+        // The condition ends with the next checkpoint, so later recoveries keep their event time.
+        boolean resets = job.resume().resetsEventTime()
+                && base.moment().eventTime() > base.moment().now() + Timing.AHEAD_MAX;
         return new Point(
-                base,
+                resets ? base.withoutEventTime() : base,
                 continues
                         ? base.history()
                         : new Checkpoint.History(
@@ -179,7 +183,7 @@ public final class Resumption {
             notes.add("the job makes no checkpoints, so it starts again after each lost worker");
         } else if (base.moment().eventTime() == Long.MAX_VALUE) {
             notes.add(
-                    "the job had reached the end of its input, so all further events are late; choose another name to start again");
+                    "the job had reached the end of its input, so its windows take no further events; use --reset-event-time to go on, or another name to start again");
         }
         return new StreamPreview(job.name(), job.delivery(), steps, base.number(), states(base), notes);
     }

@@ -107,11 +107,19 @@ final class InputReader implements Emitter<Object>, Closeable {
         this.roundState = roundState;
         this.type = Erasure.of(((Step.Read) runner.step.work()).type());
         List<byte[]> positions = new ArrayList<>();
+        // No partition is ahead of its input, except after a reset of event time.
+        long reached = roundState
+                .context
+                .base()
+                .moment()
+                .inputs()
+                .getOrDefault(runner.label(), Latest.NONE)
+                .time();
         for (byte[] bytes : stored) {
             ByteReader in = new ByteReader(bytes);
             positions.add(in.block());
             while (in.hasMore()) {
-                restored.merge(in.text(), new Latest(in.number(), in.number()), Latest::max);
+                restored.merge(in.text(), new Latest(Math.min(in.number(), reached), in.number()), Latest::max);
             }
         }
         WorkerContext context = roundState.context;

@@ -101,7 +101,7 @@ public final class Worker implements AutoCloseable {
                 // All workers advance a step together, so the first share has its event time for all.
                 if (context.restores(step)) {
                     runner.keyed()
-                            .advance(context.base()
+                            .restore(context.base()
                                     .shares()
                                     .getFirst()
                                     .eventTimes()

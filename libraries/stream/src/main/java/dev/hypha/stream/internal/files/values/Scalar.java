@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.files.values;
 
+import dev.hypha.stream.EventFormat;
 import dev.hypha.text.RowFields;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,9 +30,8 @@ import java.util.stream.Stream;
 /// @param expected what the text must be, for messages
 public record Scalar(String expected, Function<String, Object> parser) {
     private static final int DIGITS_MAX = 1000;
-    private static final String TIME = "a time such as 2026-03-01T12:00:00Z, or milliseconds since 1970";
 
-    public static final Map<Class<?>, Scalar> ALL = Map.ofEntries(
+    private static final Map<Class<?>, Scalar> TIMELESS = Map.ofEntries(
             entry(Long.class, "a whole number of 64 bits, with all its digits", RowFields::wholeNumber),
             entry(
                     Integer.class,
@@ -46,25 +47,50 @@ public record Scalar(String expected, Function<String, Object> parser) {
             entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(text))),
             entry(Float.class, "a number that fits a float", text -> inRange(text, Float.valueOf(text))),
             entry(Boolean.class, "true or false", Scalar::flag),
-            entry(Instant.class, TIME, Times::instant),
-            entry(ZonedDateTime.class, TIME, Times::zoned),
-            entry(OffsetDateTime.class, TIME, text -> Times.zoned(text).toOffsetDateTime()),
-            entry(
-                    LocalDateTime.class,
-                    "a time such as 2026-03-01T12:00",
-                    text -> LocalDateTime.parse(Times.withT(text))),
-            entry(LocalDate.class, "a date such as 2026-03-01", LocalDate::parse),
-            entry(LocalTime.class, "a time of day such as 12:00:00", LocalTime::parse),
             entry(YearMonth.class, "a month such as 2026-03", YearMonth::parse),
             entry(Duration.class, "a duration such as PT5S", Duration::parse),
             entry(UUID.class, "a UUID", Scalar::uuid),
             entry(URI.class, "a URI", URI::create));
 
+    /// The scalars of the default format.
+    public static final Map<Class<?>, Scalar> ALL = all(EventFormat.DEFAULT);
+
+    /// The scalars of a format, by their types.
+    public static Map<Class<?>, Scalar> all(EventFormat format) {
+        Times times = new Times(format);
+        String own = format.timePattern().map(pattern -> " or " + pattern).orElse("");
+        String moment = "a time such as 2026-03-01T12:00:00Z" + own + ", or "
+                + format.timeUnit().name().toLowerCase(Locale.ROOT)
+                + " since 1970 (see the options time-unit, time-pattern and time-zone)";
+        Map<Class<?>, Scalar> all = new HashMap<>(TIMELESS);
+        all.putAll(Map.ofEntries(
+                entry(Instant.class, moment, times::instant),
+                entry(ZonedDateTime.class, moment, times::zoned),
+                entry(OffsetDateTime.class, moment, text -> times.zoned(text).toOffsetDateTime()),
+                entry(
+                        LocalDateTime.class,
+                        "a time such as 2026-03-01T12:00" + own,
+                        text -> times.byPattern(text, LocalDateTime::from)
+                                .orElseGet(() -> LocalDateTime.parse(Times.withT(text)))),
+                entry(
+                        LocalDate.class,
+                        "a date such as 2026-03-01" + own,
+                        text -> times.byPattern(text, LocalDate::from).orElseGet(() -> LocalDate.parse(text))),
+                entry(
+                        LocalTime.class,
+                        "a time of day such as 12:00:00" + own,
+                        text -> times.byPattern(text, LocalTime::from).orElseGet(() -> LocalTime.parse(text)))));
+        return Map.copyOf(all);
+    }
+
     private static Map.Entry<Class<?>, Scalar> entry(Class<?> type, String expected, Function<String, Object> parser) {
         return Map.entry(type, new Scalar(expected, parser));
     }
 
-    public static Optional<Scalar> of(Class<?> type) {
+    /// The scalar of a type, if it has one.
+    ///
+    /// @param scalars the result of [#all]
+    public static Optional<Scalar> of(Class<?> type, Map<Class<?>, Scalar> scalars) {
         if (type.isEnum()) {
             List<Enum<?>> all = Stream.of(type.getEnumConstants())
                     .<Enum<?>>map(each -> (Enum<?>) each)
@@ -76,7 +102,8 @@ public record Scalar(String expected, Function<String, Object> parser) {
                             .max(Comparator.comparing(each -> each.name().equals(text)))
                             .orElseThrow(IllegalArgumentException::new)));
         }
-        return Optional.ofNullable(ALL.get(MethodType.methodType(type).wrap().returnType()));
+        return Optional.ofNullable(
+                scalars.get(MethodType.methodType(type).wrap().returnType()));
     }
 
     /// Reads a value.
@@ -116,8 +143,8 @@ public record Scalar(String expected, Function<String, Object> parser) {
 
     private static boolean flag(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "1" -> true;
-            case "false", "no", "0" -> false;
+            case "true", "t", "yes", "y", "1" -> true;
+            case "false", "f", "no", "n", "0" -> false;
             default -> throw new IllegalArgumentException();
         };
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -16,16 +17,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.internal.data.Codecs;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.text.RowFields;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -33,33 +38,51 @@ import java.util.Objects;
 
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
-    public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                    .build())
-            .addModules(new Jdk8Module(), new JavaTimeModule(), scalars())
-            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
-            .enable(
-                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
-                    DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                    DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
-                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-            .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-            .disable(
-                    SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
-                    SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
-                    SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
+    /// The mapper of the default format.
+    public static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class);
 
     private StrictJson() {}
 
-    private static SimpleModule scalars() {
+    /// The mapper for the events of a type in a format.
+    public static ObjectMapper mapper(EventFormat format, Class<?> events) {
+        return format.equals(EventFormat.DEFAULT) ? MAPPER : create(format, events);
+    }
+
+    private static ObjectMapper create(EventFormat format, Class<?> events) {
+        return JsonMapper.builder(JsonFactory.builder()
+                        .disable(JsonFactory.Feature.CHARSET_DETECTION)
+                        .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
+                        .build())
+                .addModules(
+                        new Jdk8Module(),
+                        new JavaTimeModule(),
+                        scalars(format),
+                        new SealedTypes(),
+                        new Records(events, format.namesIn(events)))
+                .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+                .enable(
+                        DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                        DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+                .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.FAIL_ON_EMPTY_BEANS)
+                .build();
+    }
+
+    private static SimpleModule scalars(EventFormat format) {
         SimpleModule module = new SimpleModule("event-scalars");
-        Scalar.ALL.forEach((type, scalar) -> {
+        Times times = new Times(format);
+        Scalar.all(format).forEach((type, scalar) -> {
             for (Class<?> each :
                     List.of(type, MethodType.methodType(type).unwrap().returnType())) {
-                module.<Object>addDeserializer(Erasure.of(each), new ScalarReader(type, scalar));
+                module.<Object>addDeserializer(Erasure.of(each), new ScalarReader(type, scalar, times));
             }
         });
         return module;
@@ -97,6 +120,12 @@ public final class StrictJson {
             return value.isNull() ? "is null" : "is missing";
         } else if (failure instanceof ValueInstantiationException refused && refused.getCause() != null) {
             return refusedBy(refused.getType().getRawClass(), refused.getCause());
+        } else if (failure instanceof InvalidTypeIdException unknown
+                && SealedTypes.covers(unknown.getBaseType().getRawClass())) {
+            return "must have the field '" + SealedTypes.NAME_FIELD + "' with one of "
+                    + Codecs.alternatives(unknown.getBaseType().getRawClass())
+                            .map(Class::getSimpleName)
+                            .toList();
         } else if (failure instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
             return "must be " + expected(mismatch.getTargetType()) + ", was '"
                     + RowFields.shown(value.isTextual() ? value.asText() : value.toString()) + "'";
@@ -120,14 +149,16 @@ public final class StrictJson {
             return "Base64";
         }
         boolean isList = type.isArray() || Collection.class.isAssignableFrom(type);
-        return Scalar.of(type).map(Scalar::expected).orElse(isList ? "an array" : "an object");
+        return Scalar.of(type, Scalar.ALL).map(Scalar::expected).orElse(isList ? "an array" : "an object");
     }
 
     private static final class ScalarReader extends JsonDeserializer<Object> {
         private final Class<?> type;
         private final Scalar scalar;
+        private final Times times;
 
-        ScalarReader(Class<?> type, Scalar scalar) {
+        ScalarReader(Class<?> type, Scalar scalar, Times times) {
+            this.times = times;
             this.type = type;
             this.scalar = scalar;
         }
@@ -137,8 +168,12 @@ public final class StrictJson {
             if (in.hasToken(JsonToken.VALUE_NUMBER_INT) && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
                 if (type == Long.class) {
                     return in.getLongValue();
-                } else if (type == Instant.class) {
-                    return Instant.ofEpochMilli(in.getLongValue());
+                } else if (type == Instant.class && times.takesNumbers()) {
+                    try {
+                        return times.sinceEpoch(in.getLongValue());
+                    } catch (DateTimeException | ArithmeticException e) {
+                        // The scalar refuses it too, with its message.
+                    }
                 }
             }
             if (!in.currentToken().isScalarValue()) {

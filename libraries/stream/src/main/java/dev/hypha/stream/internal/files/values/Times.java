@@ -1,20 +1,36 @@
 package dev.hypha.stream.internal.files.values;
 
+import dev.hypha.stream.EventFormat;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.time.temporal.TemporalQuery;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// Reads a moment from ISO 8601 text or from milliseconds since 1970.
-final class Times {
+/// Reads dates and times by an [EventFormat]. Thread safe.
+public final class Times {
     private static final String COMMON = "0000-00-00T00:00:00.000000000";
     private static final int SECONDS_END = 19;
-    private static final Pattern MILLIS = Pattern.compile("-?[0-9]{1,18}");
+    private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,19}");
+    private static final Pattern WITH_DECIMALS = Pattern.compile("-?[0-9]{1,12}\\.[0-9]{1,20}");
+    /// The years 2001 to 2100 in seconds. In micro- or nanoseconds, they are numbers that no milliseconds ever are.
+    private static final long PRESENT_FROM = 1_000_000_000;
+
+    private static final long PRESENT_TO = 4_102_444_800L;
     private static final DateTimeFormatter ISO = new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
             .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
@@ -22,13 +38,87 @@ final class Times {
             .toFormatter(Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
 
-    private Times() {}
+    private final TimeUnit unit;
+    private final Optional<DateTimeFormatter> pattern;
+    private final Optional<ZoneId> zone;
 
-    /// Reads a time that names its offset.
-    static ZonedDateTime zoned(String text) {
-        return MILLIS.matcher(text).matches()
-                ? Instant.ofEpochMilli(Long.parseLong(text)).atZone(ZoneOffset.UTC)
-                : ZonedDateTime.parse(withT(text.endsWith("UTC") ? text + "Z" : text), ISO);
+    Times(EventFormat format) {
+        unit = format.timeUnit();
+        pattern = format.timePattern().map(Times::formatter);
+        zone = format.timeZone();
+    }
+
+    /// A formatter that refuses the 30th of February, and needs no era for `yyyy`.
+    ///
+    /// @throws IllegalArgumentException if the text is no pattern
+    public static DateTimeFormatter formatter(String pattern) {
+        try {
+            return new DateTimeFormatterBuilder()
+                    .parseCaseInsensitive()
+                    .appendPattern(pattern)
+                    .parseDefaulting(ChronoField.ERA, 1)
+                    .toFormatter(Locale.ENGLISH)
+                    .withResolverStyle(ResolverStyle.STRICT);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the time-pattern must be one such as dd.MM.yyyy HH:mm:ss, was '" + pattern + "': "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /// Whether a number of seconds since 1970 is a time of this century.
+    public static boolean isPresent(long seconds) {
+        return seconds >= PRESENT_FROM && seconds < PRESENT_TO;
+    }
+
+    /// Reads a number since 1970.
+    Instant sinceEpoch(long number) {
+        if (unit != TimeUnit.MILLISECONDS) {
+            return Instant.EPOCH.plus(number, unit.toChronoUnit());
+        } else if (number >= PRESENT_FROM * 1_000_000
+                && (isPresent(number / 1_000_000) || isPresent(number / 1_000_000_000))) {
+            throw new DateTimeException("it has another unit");
+        }
+        return Instant.ofEpochMilli(number);
+    }
+
+    /// Whether [#sinceEpoch] reads every whole number. A pattern may consist of digits too.
+    boolean takesNumbers() {
+        return pattern.isEmpty();
+    }
+
+    /// Reads a moment.
+    ZonedDateTime zoned(String text) {
+        return byPattern(text, this::inZone).orElseGet(() -> {
+            if (WHOLE.matcher(text).matches()) {
+                return sinceEpoch(Long.parseLong(text)).atZone(ZoneOffset.UTC);
+            } else if (unit == TimeUnit.SECONDS && WITH_DECIMALS.matcher(text).matches()) {
+                BigDecimal seconds = new BigDecimal(text);
+                return Instant.ofEpochSecond(
+                                seconds.longValue(),
+                                seconds.remainder(BigDecimal.ONE)
+                                        .movePointRight(9)
+                                        .longValue())
+                        .atZone(ZoneOffset.UTC);
+            }
+            return inZone(ISO.parse(withT(text.endsWith("UTC") ? text + "Z" : text)));
+        });
+    }
+
+    private ZonedDateTime inZone(TemporalAccessor parsed) {
+        return zone.isEmpty() || parsed.query(TemporalQueries.zone()) != null
+                ? ZonedDateTime.from(parsed)
+                : LocalDateTime.from(parsed).atZone(zone.get());
+    }
+
+    /// Reads a value by the pattern, if one is set and the text matches it.
+    <V> Optional<V> byPattern(String text, TemporalQuery<V> query) {
+        try {
+            return pattern.map(formatter -> formatter.parse(text, query));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
     }
 
     /// Replaces the blank that databases write after the date.
@@ -38,9 +128,9 @@ final class Times {
 
     /// As [#zoned]. The most common form is read without a formatter, which would cost more than the rest of its
     /// line.
-    static Instant instant(String text) {
+    Instant instant(String text) {
         int end = text.length() - 1;
-        if (!isCommon(text, end)) {
+        if (pattern.isPresent() || !isCommon(text, end)) {
             return zoned(text).toInstant();
         }
         int nanos = 0;

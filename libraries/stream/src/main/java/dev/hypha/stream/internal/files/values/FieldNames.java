@@ -1,0 +1,17 @@
+package dev.hypha.stream.internal.files.values;
+
+import java.util.regex.Pattern;
+
+/// Compares the names of fields and columns as people mean them: `Shop Name` and `shop_name` are `shopName`.
+public final class FieldNames {
+    private static final Pattern FILLERS = Pattern.compile("[^\\p{L}\\p{N}]");
+
+    private FieldNames() {}
+
+    /// Whether two names differ only in letter case, blanks and signs.
+    public static boolean areAlike(String one, String other) {
+        return FILLERS.matcher(one)
+                .replaceAll("")
+                .equalsIgnoreCase(FILLERS.matcher(other).replaceAll(""));
+    }
+}
