@@ -100,6 +100,10 @@ public final class PostgresDatabase {
         properties.setProperty("socketFactory", BoundedSockets.class.getName());
         properties.setProperty("socketFactoryArg", String.valueOf(timeout.toMillis()));
         properties.setProperty("tcpKeepAlive", "true");
+        // By default the driver stays with the first host that answers, also if that is a standby.
+        properties.setProperty("targetServerType", hosts.contains(",") ? "primary" : "any");
+        // Behind a pooler, each transaction may reach a session that lacks the statements of the one before.
+        properties.setProperty("prepareThreshold", "0");
         properties.setProperty("logServerErrorDetail", "false"); // details contain whole rows
         properties.setProperty("ApplicationName", "hypha-stream");
         return properties;

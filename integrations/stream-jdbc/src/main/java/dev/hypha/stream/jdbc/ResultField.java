@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hypha.stream.DataType;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,18 +74,54 @@ record ResultField(String path, JsonPointer pointer, JavaType type) {
     }
 
     /// The value in a result, in a form that PostgreSQL reads as a column's type.
-    JsonNode value(JsonNode result, String columnType) {
-        JsonNode value = result.at(pointer);
+    JsonNode value(JsonNode result, Table.Column column) {
+        return converted(result.at(pointer), type, column);
+    }
+
+    private static JsonNode converted(JsonNode value, JavaType type, Table.Column column) {
         if (value.isMissingNode() || value.isNull()) {
             return NullNode.getInstance();
-        } else if (type.hasRawClass(byte[].class) && columnType.equals("bytea")) {
-            return TextNode.valueOf(
-                    "\\x" + HexFormat.of().formatHex(Base64.getDecoder().decode(value.asText())));
-        } else if (type.hasRawClass(YearMonth.class) && columnType.equals("date")) {
-            return TextNode.valueOf(value.asText() + "-01");
-        } else if (type.hasRawClass(Duration.class) && value.isNumber()) {
-            return TextNode.valueOf(value.decimalValue().toPlainString()); // an interval takes no exponent
+        } else if (type.hasRawClass(Optional.class)) {
+            return converted(value, type.containedTypeOrUnknown(0), column);
+        } else if (type.isCollectionLikeType()
+                && value.isArray()
+                && column.type().endsWith("[]")) {
+            ArrayNode elements = JSON.createArrayNode();
+            value.forEach(each -> elements.add(converted(each, type.getContentType(), column)));
+            return elements;
         }
-        return value;
+        return switch (column.family()) {
+            case "bytea" ->
+                type.hasRawClass(byte[].class)
+                        ? TextNode.valueOf("\\x"
+                                + HexFormat.of().formatHex(Base64.getDecoder().decode(value.asText())))
+                        : value;
+            case "date", "timestamp", "time" -> moment(value, type);
+            case "numeric", "double", "real", "bigint", "integer", "smallint", "interval" ->
+                type.hasRawClass(Duration.class) ? seconds(value, column) : value;
+            default -> value;
+        };
+    }
+
+    private static JsonNode moment(JsonNode value, JavaType type) {
+        if (type.hasRawClass(YearMonth.class)) {
+            return TextNode.valueOf(value.asText() + "-01");
+        }
+        return type.hasRawClass(ZonedDateTime.class) && value.isTextual()
+                ? TextNode.valueOf(value.asText().replaceFirst("\\[.*", "")) // the offset says as much as the region
+                : value;
+    }
+
+    private static JsonNode seconds(JsonNode value, Table.Column column) {
+        if (value.isNumber()) {
+            return TextNode.valueOf(value.decimalValue().toPlainString()); // an interval takes no exponent
+        } else if (column.family().equals("interval")) {
+            return value;
+        }
+        Duration duration = Duration.parse(value.asText());
+        return TextNode.valueOf(BigDecimal.valueOf(duration.getSeconds())
+                .add(BigDecimal.valueOf(duration.getNano(), 9))
+                .stripTrailingZeros()
+                .toPlainString());
     }
 }

@@ -90,7 +90,7 @@ final class RowMapping<T> {
         ObjectNode row = ResultField.JSON.createObjectNode();
         try {
             JsonNode tree = ResultField.JSON.readTree(json.write(result));
-            fields.forEach((column, field) -> row.set(column.name(), field.value(tree, column.type())));
+            fields.forEach((column, field) -> row.set(column.name(), field.value(tree, column)));
         } catch (IOException e) {
             throw new IllegalArgumentException("a result cannot be converted to a row", e);
         }

@@ -20,7 +20,12 @@ record Table(String schema, String name, List<Table.Column> columns) {
             ORDER BY a.attnum
             """;
 
-    record Column(String name, String quoted, String type) {}
+    /// @param family the first word of its type, such as `timestamp` for `timestamp(3) with time zone[]`
+    record Column(String name, String quoted, String type, String family) {
+        Column(String name, String quoted, String type) {
+            this(name, quoted, type, type.replaceFirst("[ (\\[].*", ""));
+        }
+    }
 
     static Table describe(Connection connection, Target target) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(DESCRIBE)) {

@@ -21,7 +21,8 @@ final class Postgres {
 
     private Postgres() {}
 
-    private static EmbeddedPostgres start() {
+    /// Starts a further server.
+    static EmbeddedPostgres start() {
         try {
             Path rules = Files.createTempFile("hypha-postgres", ".conf");
             rules.toFile().deleteOnExit();

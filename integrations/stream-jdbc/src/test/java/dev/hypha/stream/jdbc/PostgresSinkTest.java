@@ -20,9 +20,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -115,6 +118,41 @@ class PostgresSinkTest extends TransactionalSinkContract {
                         + " nested->>'page', month, took, note) FROM mixed"));
         write(into("raw"), DataType.of(byte[].class), List.of(new byte[] {0, -1}));
         assertEquals(List.of("\\x00ff"), Postgres.sql("SELECT value::text FROM raw"));
+    }
+
+    record Timed(Duration took, Duration whole, ZonedDateTime at, List<byte[]> parts, List<YearMonth> months) {}
+
+    @Test
+    void valuesWhoseJsonTheServerCannotReadAreConverted() throws Exception {
+        Postgres.sql(
+                "CREATE TABLE timed (took numeric(9, 2), whole bigint, at timestamptz, parts bytea[], months date[])");
+        write(
+                into("timed"),
+                DataType.of(Timed.class),
+                List.of(new Timed(
+                        Duration.ofMillis(-1500),
+                        Duration.ofMinutes(10),
+                        ZonedDateTime.parse("2026-03-01T13:00+01:00[Europe/Berlin]"),
+                        List.of(new byte[] {0, -1}),
+                        List.of(YearMonth.of(2026, 3)))));
+        assertEquals(
+                List.of("-1.50 600 2026-03-01 12:00:00 \\x00ff 2026-03-01"),
+                Postgres.sql(
+                        "SELECT concat_ws(' ', took, whole, at AT TIME ZONE 'UTC', parts[1], months[1]) FROM timed"));
+    }
+
+    @Test
+    void aFirstHostThatIsReadOnlyIsPassedOver() throws Exception {
+        try (var standby = Postgres.start()) {
+            try (Connection connection = standby.getPostgresDatabase().getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("ALTER DATABASE postgres SET default_transaction_read_only = on");
+            }
+            PostgresDatabase both = PostgresDatabase.at("jdbc:postgresql://127.0.0.1:%d,127.0.0.1:%d/postgres"
+                    .formatted(standby.getPort(), Postgres.port()));
+            write(PostgresSink.into(both.username("postgres"), "views"), DataType.of(View.class), ONE);
+        }
+        assertEquals(ONE, visible());
     }
 
     @Test

@@ -12,10 +12,12 @@ import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Connections that drop during COMMIT. `-Dhypha.trial=true` runs the full length.
+@Tag("trial")
 class PostgresTrialTest {
     @Test
     @Timeout(600)

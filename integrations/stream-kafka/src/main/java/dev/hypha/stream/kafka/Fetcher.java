@@ -4,7 +4,6 @@ import dev.hypha.stream.StreamException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -55,9 +54,11 @@ record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>>
         try {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             for (BufferedPartition<?> partition : current) {
-                Optional.ofNullable(records.nextOffsets().get(partition.key))
-                        .filter(next -> next.offset() > partition.fetched())
-                        .ifPresent(next -> partition.add(records.records(partition.key), next.offset()));
+                // The records' own nextOffsets() are empty after an interceptor that was written for Kafka 3.
+                long next = consumer.position(partition.key);
+                if (next > partition.fetched()) {
+                    partition.add(records.records(partition.key), next);
+                }
                 partition.lags(consumer.currentLag(partition.key));
             }
         } catch (OffsetOutOfRangeException e) {

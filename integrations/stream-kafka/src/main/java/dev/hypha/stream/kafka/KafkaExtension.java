@@ -1,6 +1,7 @@
 package dev.hypha.stream.kafka;
 
 import dev.hypha.spi.internal.TypedPath;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
@@ -28,7 +29,8 @@ public final class KafkaExtension implements StreamExtension {
     }
 
     private static Source<?> source(Options options) {
-        KafkaSource<?> source = KafkaSource.of(cluster(options), options.text("topic"));
+        KafkaSource<?> source =
+                KafkaSource.of(cluster(options), options.text("topic")).values(EventFormat.of(options));
         String start = options.text("start", "earliest");
         if (start.equalsIgnoreCase("latest")) {
             source = source.fromLatest();

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
@@ -18,11 +20,15 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /// Separates the failures that end a job from those that pass.
 final class KafkaFailures {
+    private static final Pattern STATUS = Pattern.compile("response code:? (\\d{3})");
+    private static final Pattern PASSING_STATUS = Pattern.compile("5..|408|429");
+
     private KafkaFailures() {}
 
     static StreamException fatal(String reasonAndRemedy) {
@@ -53,7 +59,11 @@ final class KafkaFailures {
     private static Optional<String> remedy(Throwable cause) {
         return switch (cause) {
             case AuthenticationException _ -> Optional.of("correct the credentials or the certificates");
-            case AuthorizationException _ -> Optional.of("grant the right");
+            case TransactionalIdAuthorizationException _ ->
+                Optional.of("grant Write and Describe for the transactional ids that begin with 'hypha.'");
+            case AuthorizationException _ ->
+                Optional.of(
+                        "grant Describe and Read for a source's topic, Describe and Write for a sink's, and those three with DescribeConfigs for the markers'");
             case RecordTooLargeException _, RecordBatchTooLargeException _ ->
                 Optional.of("raise the property max.request.size and the topic's max.message.bytes");
             case InvalidRecordException _ -> Optional.of("give the sink a key if the topic is compacted");
@@ -66,12 +76,25 @@ final class KafkaFailures {
         };
     }
 
-    /// A client that cannot be created has wrong properties, unless only the names of its servers are unknown.
+    /// A client that cannot be created has wrong properties, unless the names of its servers are unknown or its token
+    /// service is down.
     static RuntimeException ofCreation(KafkaCluster cluster, KafkaException failure) {
         Throwable root = causes(failure).getLast();
         if (root instanceof InterruptedException
                 || String.valueOf(root.getMessage()).contains("No resolvable bootstrap")) {
             return failure;
+        }
+        // The login keeps the cause of its failure only as text, of which nothing but the status is safe to show.
+        String told = causes(failure).toString();
+        if (told.contains("HttpJwtRetriever")) {
+            Matcher status = STATUS.matcher(told);
+            boolean hasStatus = status.find();
+            String reason = "its token service "
+                    + (hasStatus ? "answers with the status " + status.group(1) : "does not answer");
+            return hasStatus && !PASSING_STATUS.matcher(status.group(1)).matches()
+                    ? fatal("the client of " + cluster + " cannot start: " + reason
+                            + "; correct the client's id, its secret or the service's address")
+                    : new KafkaException(reason);
         }
         // The errors of a login configuration quote parts of it.
         boolean isLogin = Stream.of(root.getStackTrace())

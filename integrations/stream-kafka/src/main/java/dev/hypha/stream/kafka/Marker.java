@@ -23,9 +23,10 @@ record Marker(Topic topic, String lane) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int IDLE_POLLS_MAX = 150;
 
+    private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact");
+
     /// Small segments are compacted soon, so there is little to read.
-    private static final Map<String, String> SETTINGS =
-            Map.of("cleanup.policy", "compact", "segment.bytes", String.valueOf(4 << 20));
+    private static final Map<String, String> SMALL_SEGMENTS = Map.of("segment.bytes", String.valueOf(4 << 20));
 
     ProducerRecord<byte[], byte[]> record(long number) {
         return new ProducerRecord<>(
@@ -35,7 +36,7 @@ record Marker(Topic topic, String lane) {
     /// The committed number, or 0.
     long read() throws IOException, InterruptedException {
         try (TopicAdmin admin = new TopicAdmin(topic)) {
-            admin.createIfMissing(SETTINGS);
+            admin.createIfMissing(COMPACT, SMALL_SEGMENTS);
             String policy = admin.setting("cleanup.policy");
             if (policy.contains("delete")) {
                 throw KafkaFailures.fatal(

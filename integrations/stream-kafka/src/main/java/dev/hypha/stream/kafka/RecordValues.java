@@ -3,6 +3,7 @@ package dev.hypha.stream.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.EventJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -14,8 +15,12 @@ final class RecordValues<T> {
     private final EventJson<T> json;
 
     RecordValues(DataType<T> type) {
+        this(type, EventFormat.DEFAULT);
+    }
+
+    RecordValues(DataType<T> type, EventFormat format) {
         raw = type.raw();
-        json = new EventJson<>(type);
+        json = new EventJson<>(type, format);
     }
 
     /// Reads an event, or throws an [IllegalArgumentException] with the reason.

@@ -2,6 +2,7 @@ package dev.hypha.stream.kafka;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,10 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /// Asks the brokers about a topic. An [IOException] may pass; other failures end the job.
@@ -58,23 +63,47 @@ final class TopicAdmin implements AutoCloseable {
     }
 
     /// Creates the topic with one partition. If it exists, this needs no right to create topics.
-    void createIfMissing(Map<String, String> settings) throws IOException, InterruptedException {
+    ///
+    /// @param preferred further settings, unless the brokers' policy refuses them
+    void createIfMissing(Map<String, String> needed, Map<String, String> preferred)
+            throws IOException, InterruptedException {
         if (await(admin.listTopics().names()).contains(topic.name())) {
             return;
         }
-        try {
-            await(admin.createTopics(
-                            List.of(new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings)))
-                    .all());
-        } catch (IOException e) {
-            if (!(e.getCause() instanceof ExecutionException failed
-                    && failed.getCause() instanceof TopicExistsException)) {
-                throw e;
-            }
+        Map<String, String> all = new HashMap<>(needed);
+        all.putAll(preferred);
+        Optional<ApiException> refusal = create(all);
+        if (refusal.isPresent()) {
+            refusal = create(needed);
+        }
+        if (refusal.isPresent()) {
+            throw KafkaFailures.fatal(topic + " cannot be created: "
+                    + refusal.get().getMessage()
+                    + (refusal.get() instanceof AuthorizationException ? "; grant the right Create for it, or" : ";")
+                    + " create it with one partition and " + needed);
         }
         // Brokers learn of a new topic a moment later.
         for (int left = 50; left > 0 && !await(admin.listTopics().names()).contains(topic.name()); left--) {
             Thread.sleep(100);
+        }
+    }
+
+    /// Returns why the brokers refuse to create the topic, if they do.
+    private Optional<ApiException> create(Map<String, String> settings) throws IOException, InterruptedException {
+        try {
+            admin.createTopics(List.of(new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings)))
+                    .all()
+                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return Optional.empty();
+        } catch (ExecutionException | TimeoutException e) {
+            return switch (e.getCause()) {
+                case TopicExistsException _ -> Optional.empty();
+                case ApiException refusal
+                when refusal instanceof PolicyViolationException
+                        || refusal instanceof InvalidConfigurationException
+                        || refusal instanceof AuthorizationException -> Optional.of(refusal);
+                case null, default -> throw KafkaFailures.passing(topic, e);
+            };
         }
     }
 

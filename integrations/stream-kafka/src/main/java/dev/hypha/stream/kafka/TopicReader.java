@@ -32,7 +32,7 @@ final class TopicReader<T> implements Source.Reader<T> {
     TopicReader(KafkaSource<T> source, Source.Context<T> context) {
         this.source = source;
         this.context = context;
-        this.values = new RecordValues<>(context.type());
+        this.values = new RecordValues<>(context.type(), source.format);
         this.liveness = new BrokerLiveness(context.silence(), System.nanoTime());
         this.base = Position.restore(context);
         this.surveying = new ClientThread(source.topic);

@@ -23,7 +23,9 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /// A real broker on loopback, in a JVM that can be killed. All tests share it, as it takes seconds to start.
 ///
@@ -33,6 +35,11 @@ final class Broker {
     static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
+    private static final String RIGHTS = """
+            authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+            super.users=User:ANONYMOUS;User:ali
+            """;
+
     private static Broker shared;
 
     final String address = "127.0.0.1:" + FreePorts.next();
@@ -41,6 +48,22 @@ final class Broker {
     private final Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "broker");
     private final ChildJvm controller;
     private ChildJvm jvm;
+
+    /// Refuses small segments as Confluent Cloud does, for topics whose names begin with `strict`.
+    public static final class LargeSegments implements CreateTopicPolicy {
+        @Override
+        public void validate(RequestMetadata request) {
+            if (request.topic().startsWith("strict") && request.configs().containsKey("segment.bytes")) {
+                throw new PolicyViolationException("segment.bytes must be at least 52428800");
+            }
+        }
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
 
     static synchronized Broker running() throws Exception {
         if (shared == null) {
@@ -52,8 +75,7 @@ final class Broker {
 
     private Broker() throws IOException {
         int controllerPort = FreePorts.next();
-        Path settings = Files.writeString(
-                folder.resolve("controller.properties"), """
+        Path settings = Files.writeString(folder.resolve("controller.properties"), """
                 process.roles=controller
                 node.id=2
                 listeners=CONTROLLER://127.0.0.1:%s
@@ -62,7 +84,10 @@ final class Broker {
                 broker.heartbeat.interval.ms=500
                 broker.session.timeout.ms=3000
                 log.dirs=%2$s
-                """.formatted(controllerPort, folder.resolve("metadata")));
+                create.topic.policy.class.name=%3$s
+                %4$s
+                """.formatted(
+                        controllerPort, folder.resolve("metadata"), LargeSegments.class.getName(), RIGHTS));
         controller = server(settings);
         Files.writeString(folder.resolve("server.properties"), """
                 process.roles=broker
@@ -72,7 +97,7 @@ final class Broker {
                 controller.listener.names=CONTROLLER
                 controller.quorum.voters=2@127.0.0.1:%3$s
                 sasl.enabled.mechanisms=PLAIN
-                listener.name.sasl_plaintext.plain.sasl.jaas.config=%4$s user_ali="sesame";
+                listener.name.sasl_plaintext.plain.sasl.jaas.config=%4$s user_ali="sesame" user_guest="please";
                 log.dirs=%5$s
                 log.cleaner.dedupe.buffer.size=2097152
                 log.index.size.max.bytes=65536
@@ -82,8 +107,9 @@ final class Broker {
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
                 transaction.abort.timed.out.transaction.cleanup.interval.ms=%6$s
+                %7$s
                 """.formatted(
-                        address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500));
+                address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500, RIGHTS));
     }
 
     private static ChildJvm server(Path settings) throws IOException {

@@ -30,12 +30,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills of jobs and of the broker, and silent partitions. `-Dhypha.trial=true` runs the full length, and judges times.
 @Timeout(240)
+@Tag("trial")
 class KafkaTrialTest {
     private static final int PARTITIONS = 4;
 
@@ -136,6 +138,7 @@ class KafkaTrialTest {
     }
 
     @Test
+    @Tag("long")
     void kafkaBrokerAway() throws Exception {
         Duration timeout = Duration.ofSeconds(Broker.IS_TRIAL ? 30 : 3);
         CountDownLatch killed = new CountDownLatch(1);

@@ -72,7 +72,7 @@ class ReleasedKafkaTest {
         String views = broker.topic(1);
         try (TopicAdmin markers = new TopicAdmin(new Topic(broker.cluster, KafkaSink.MARKERS));
                 var producer = broker.cluster.producer(Map.of())) {
-            markers.createIfMissing(Map.of("cleanup.policy", "compact"));
+            markers.createIfMissing(Map.of("cleanup.policy", "compact"), Map.of());
             for (String line : Files.readAllLines(folder.resolve(RECORDS))) {
                 String[] cells = line.split("\t", -1);
                 producer.send(new ProducerRecord<>(

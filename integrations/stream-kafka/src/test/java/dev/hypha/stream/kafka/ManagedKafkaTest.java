@@ -1,0 +1,186 @@
+package dev.hypha.stream.kafka;
+
+import static dev.hypha.stream.Bags.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.RunningStream;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.StreamJob;
+import dev.hypha.stream.View;
+import dev.hypha.stream.spi.Sink;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Kafka as others run it: with policies, rights, tokens and interceptors.
+@Timeout(180)
+class ManagedKafkaTest {
+    private static final Sink.Context<View> LANE =
+            new Sink.Context<>("managed", DataType.of(View.class), Optional.empty());
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theMarkerTopicIsCreatedWhereSmallSegmentsAreRefused() throws Exception {
+        Broker broker = Broker.running();
+        String topic = broker.topic(1);
+        try (var lane = KafkaSink.<View>into(broker.cluster, topic)
+                .markersIn("strict-markers")
+                .openTransactions(LANE)) {
+            lane.publish(1, Jobs.views(0, 1));
+        }
+        assertEquals(Jobs.views(0, 1), broker.committed(topic));
+    }
+
+    @Test
+    void eachMissingRightIsNamedAndThoseOfTheManualAreEnough() throws Exception {
+        Broker broker = Broker.running();
+        String topic = broker.topic(1);
+        KafkaCluster guest = KafkaCluster.at(broker.loginAddress)
+                .property("security.protocol", "SASL_PLAINTEXT")
+                .property("sasl.mechanism", "PLAIN")
+                .secretFile(
+                        "sasl.jaas.config",
+                        Files.writeString(folder.resolve("login"), Broker.LOGIN + "username=guest password=please;"));
+        KafkaSink<View> sink = KafkaSink.<View>into(guest, topic).markersIn("guest-markers");
+        assertRefused("Describe and Write for a sink's", sink);
+        grant(ResourceType.TOPIC, topic, "Describe", "Write");
+        assertRefused("the transactional ids that begin with 'hypha.'", sink);
+        grant(ResourceType.TRANSACTIONAL_ID, "hypha.", "Describe", "Write");
+        grant(ResourceType.TOPIC, "guest-markers", "Describe", "Read", "Write", "DescribeConfigs");
+        assertRefused("grant the right Create", sink);
+        grant(ResourceType.TOPIC, "guest-markers", "Create");
+        try (var lane = sink.openTransactions(LANE)) {
+            lane.publish(1, Jobs.views(0, 1));
+        }
+        assertEquals(Jobs.views(0, 1), broker.committed(topic));
+    }
+
+    private static void assertRefused(String expected, KafkaSink<View> sink) {
+        assertContains(expected, assertThrows(StreamException.class, () -> sink.openTransactions(LANE)));
+    }
+
+    private static void grant(ResourceType type, String prefix, String... rights) throws Exception {
+        List<AclBinding> bindings = Stream.of(rights)
+                .map(right -> AclOperation.fromString(right.replace("Configs", "_configs")))
+                .map(right -> new AclBinding(
+                        new ResourcePattern(type, prefix, PatternType.PREFIXED),
+                        new AccessControlEntry("User:guest", "*", right, AclPermissionType.ALLOW)))
+                .toList();
+        Broker broker = Broker.running();
+        broker.ask(admin -> admin.createAcls(bindings).all());
+        Await.until(() -> broker.ask(
+                        admin -> admin.describeAcls(AclBindingFilter.ANY).values())
+                .containsAll(bindings));
+    }
+
+    /// Passes records on as code for Kafka 3 does.
+    public static final class OldInterceptor implements ConsumerInterceptor<byte[], byte[]> {
+        @Override
+        @SuppressWarnings("removal") // that constructor is the point
+        public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
+            return new ConsumerRecords<>(
+                    records.partitions().stream().collect(Collectors.toMap(each -> each, records::records)));
+        }
+
+        @Override
+        public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {}
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void recordsPassAnInterceptorForKafka3() throws Exception {
+        Broker broker = Broker.running();
+        String topic = broker.topic(1);
+        broker.send(topic, 0, Jobs.views(0, 100));
+        Queue<View> received = new ConcurrentLinkedQueue<>();
+        KafkaCluster intercepted = broker.cluster.property("interceptor.classes", OldInterceptor.class.getName());
+        try (RunningStream job = StreamJob.of(Jobs.COPY)
+                .source("in", KafkaSource.of(intercepted, topic))
+                .sink("out", Jobs.into(received))
+                .start()) {
+            Jobs.await(job, () -> received.size() >= 100);
+        }
+        assertEquals(Jobs.views(0, 100), List.copyOf(received));
+    }
+
+    @Test
+    void aTokenServiceThatIsDownOnlyDelaysTheJob() throws Exception {
+        AtomicInteger status = new AtomicInteger(503);
+        String token = Stream.of("{\"alg\":\"RS256\"}", "{\"sub\":\"ali\",\"exp\":9999999999}", "signature")
+                .map(part -> Base64.getUrlEncoder().withoutPadding().encodeToString(part.getBytes(UTF_8)))
+                .collect(Collectors.joining("."));
+        HttpServer service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        service.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(status.get(), 0);
+                exchange.getResponseBody()
+                        .write((status.get() == 200 ? "{\"access_token\":\"" + token + "\"}" : "{}").getBytes(UTF_8));
+            }
+        });
+        service.start();
+        try {
+            String url = "http://127.0.0.1:" + service.getAddress().getPort() + "/token";
+            System.setProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls", url);
+            Topic topic = new Topic(
+                    KafkaCluster.at(Broker.running().loginAddress)
+                            .property("security.protocol", "SASL_PLAINTEXT")
+                            .property("sasl.mechanism", "OAUTHBEARER")
+                            .property("sasl.oauthbearer.token.endpoint.url", url)
+                            .property("sasl.login.retry.backoff.max.ms", "200")
+                            .property(
+                                    "sasl.login.callback.handler.class",
+                                    "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler")
+                            .secretFile(
+                                    "sasl.jaas.config",
+                                    Files.writeString(
+                                            folder.resolve("login"),
+                                            "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=ali clientSecret=sesame;")),
+                    "views");
+            assertContains("token service", assertThrows(IOException.class, () -> new TopicAdmin(topic)));
+            status.set(401);
+            assertContains("token service", assertThrows(StreamException.class, () -> new TopicAdmin(topic)));
+            status.set(200);
+            new TopicAdmin(topic).close();
+        } finally {
+            service.stop(0);
+        }
+    }
+}
