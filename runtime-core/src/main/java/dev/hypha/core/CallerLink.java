@@ -385,15 +385,22 @@ final class CallerLink implements ChannelLink, FrameHandler {
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
         node.services().closed(connection);
-        owner.closed(this);
-        outlets.onClosed(reason);
-        ErrorGuard.untilMemory(() -> {
-            for (SpawnedCall<?> call : calls.all()) {
-                if (!(call.isDetached() && node.peers().undecided().takes(call, this, reason))) {
-                    call.attemptFailed(unanswered(call, reason), this);
-                }
+        node.peers().inTransit().begin();
+        try {
+            owner.closed(this);
+            outlets.onClosed(reason);
+            ErrorGuard.untilMemory(() -> passOnCalls(reason));
+        } finally {
+            node.peers().inTransit().end();
+        }
+    }
+
+    private void passOnCalls(CloseReason reason) {
+        for (SpawnedCall<?> call : calls.all()) {
+            if (!(call.isDetached() && node.peers().undecided().takes(call, this, reason))) {
+                call.attemptFailed(unanswered(call, reason), this);
             }
-        });
+        }
     }
 
     /// The failure of an attempt that has no outcome when the connection ends. A callee that closes the connection in

@@ -88,9 +88,11 @@ final class Departure {
     /// Whether the node has no work, apart from one call: no other call runs or waits here, and no call that the
     /// node has spawned is unfinished on other nodes.
     boolean isQuiet(@Nullable Execution but) {
-        return node.dispatcher().pending().isEmpty()
-                && node.peers().isQuiet()
-                && node.executions().isIdle(but);
+        return node.peers()
+                .inTransit()
+                .noneWhile(() -> node.dispatcher().pending().isEmpty()
+                        && node.peers().isQuiet()
+                        && node.executions().isIdle(but));
     }
 
     void kill() {

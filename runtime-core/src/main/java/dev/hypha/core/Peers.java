@@ -27,13 +27,14 @@ public final class Peers {
     private final Moves moves;
     private final Witnesses witnesses;
     private final UndecidedCalls undecided;
+    private final CallsInTransit inTransit = new CallsInTransit();
 
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
         this.moves = new Moves(node.id(), node.executions(), destinations);
         this.witnesses = new Witnesses(destinations);
-        this.undecided = new UndecidedCalls(node);
+        this.undecided = new UndecidedCalls(node, inTransit);
     }
 
     /// Connects to a node, and connects again whenever the connection is lost, until the node is removed.
@@ -189,6 +190,10 @@ public final class Peers {
 
     Witnesses witnesses() {
         return witnesses;
+    }
+
+    CallsInTransit inTransit() {
+        return inTransit;
     }
 
     UndecidedCalls undecided() {

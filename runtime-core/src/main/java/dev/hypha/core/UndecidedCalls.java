@@ -28,6 +28,7 @@ final class UndecidedCalls {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeParts node;
+    private final CallsInTransit inTransit;
     private final Map<CallerLink, Broken> broken = new HashMap<>();
     /// The nodes that have certainly ended. Only the logical nodes of one JVM can know that, and they do not return.
     private final Set<NodeId> killed = new HashSet<>();
@@ -45,8 +46,9 @@ final class UndecidedCalls {
         }
     }
 
-    UndecidedCalls(NodeParts node) {
+    UndecidedCalls(NodeParts node, CallsInTransit inTransit) {
         this.node = node;
+        this.inTransit = inTransit;
     }
 
     /// Offers a detached call whose connection has ended.
@@ -86,7 +88,14 @@ final class UndecidedCalls {
         broken.entrySet().removeIf(each -> {
             @Nullable Consumer<SpawnedCall<?>> next = next(each.getKey(), each.getValue());
             if (next != null) {
-                Thread.startVirtualThread(() -> each.getValue().calls.forEach(next));
+                inTransit.begin();
+                Thread.startVirtualThread(() -> {
+                    try {
+                        each.getValue().calls.forEach(next);
+                    } finally {
+                        inTransit.end();
+                    }
+                });
             }
             return next != null;
         });

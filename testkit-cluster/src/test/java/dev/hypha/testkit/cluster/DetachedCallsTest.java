@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.ClusterNode;
+import dev.hypha.DrainReport;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.cluster.ClusterRuntime;
@@ -109,7 +110,8 @@ class DetachedCallsTest {
         assertEachRunsOnce(cluster, cluster.workers());
         faults.heal();
         cluster.awaitConnected();
-        assertTrue(cluster.client().drain(Duration.ofSeconds(30)).clean());
+        DrainReport report = cluster.client().drain(Duration.ofSeconds(30));
+        assertTrue(report.clean(), report::summary);
         assertEquals(CALLS, probe.count("started"));
     }
 }
