@@ -2,6 +2,7 @@ package examples.streams;
 
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.stream.*;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -14,6 +15,13 @@ public abstract class Surroundings {
     protected EventStream<Count<String, Window>> counts;
     protected Windows<Window> minutes;
     protected long seed;
+    protected EventStream<View> views;
+    protected EventStream<Order> orders;
+    protected EventStream<Customer> customers;
+
+    public record Order(long id, long user, BigDecimal price) {}
+
+    public record Customer(long id, String city) {}
 
     @Event
     public record View(String page, long user, Instant at) {}

@@ -113,4 +113,45 @@ final class Aggregates {
             return kept;
         }
     }
+
+    /// Keeps the largest event, and those that are as large.
+    record Largest<T>(DataType<T> type, Comparator<? super T> order) implements Aggregate<T, List<T>, List<T>> {
+        @Override
+        public DataType<List<T>> accumulatorType() {
+            return DataType.of(List.class, type);
+        }
+
+        @Override
+        public DataType<List<T>> resultType() {
+            return accumulatorType();
+        }
+
+        @Override
+        public List<T> empty() {
+            return new ArrayList<>();
+        }
+
+        @Override
+        public List<T> add(List<T> kept, T event) {
+            int comparison = kept.isEmpty() ? 0 : order.compare(event, kept.getFirst());
+            if (comparison > 0) {
+                kept.clear();
+            }
+            if (comparison >= 0) {
+                kept.add(event);
+            }
+            return kept;
+        }
+
+        @Override
+        public List<T> merge(List<T> first, List<T> second) {
+            second.forEach(event -> add(first, event));
+            return first;
+        }
+
+        @Override
+        public List<T> result(List<T> kept) {
+            return kept;
+        }
+    }
 }

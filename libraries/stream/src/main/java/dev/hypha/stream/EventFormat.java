@@ -1,12 +1,13 @@
 package dev.hypha.stream;
 
-import dev.hypha.stream.internal.files.values.Times;
 import dev.hypha.text.Options;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 /// How the fields of events are written in JSON or CSV, where that differs from the record. Immutable.
 ///
 /// ```java
-/// JsonLines.<View>in(folder).values(EventFormat.DEFAULT.timeUnit(TimeUnit.SECONDS).field("at", "@timestamp"))
+/// EventFormat format = EventFormat.DEFAULT.timeUnit(TimeUnit.SECONDS).field("at", "@timestamp");
+/// job.source("views", JsonLines.in(Path.of("views")).values(format));
 /// ```
 public final class EventFormat {
     /// Fields have the record's names. Times are ISO 8601, or milliseconds since 1970.
@@ -82,7 +84,14 @@ public final class EventFormat {
     ///
     /// @throws IllegalArgumentException if it is no pattern
     public EventFormat timePattern(String pattern) {
-        var _ = Times.formatter(pattern);
+        try {
+            var _ = DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the time-pattern must be one such as dd.MM.yyyy HH:mm:ss, was '" + pattern + "': "
+                            + e.getMessage(),
+                    e);
+        }
         return new EventFormat(unit, Optional.of(pattern), zone, names);
     }
 

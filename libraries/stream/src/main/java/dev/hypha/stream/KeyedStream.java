@@ -1,10 +1,9 @@
 package dev.hypha.stream;
 
-import dev.hypha.stream.internal.data.Codecs;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.operator.KeySelector;
-import dev.hypha.stream.internal.operator.ProcessOperator;
 import dev.hypha.stream.internal.operator.TableJoinOperator;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -47,6 +46,10 @@ public final class KeyedStream<K, T> {
             String name, KeyedStream<K, R> table, Class<O> result, BiFunction<T, Optional<R>, O> join) {
         events.step.requireTime(name);
         KeyedStream<K, Either<T, R>> both = beside(table);
+        if (!table.events.step.isTimed()) {
+            // The union's second input has the rows.
+            events.plan.table(events.plan.steps().get(both.events.step.inputs().getLast()));
+        }
         var definition = new TableJoinOperator.Definition(
                 both.selector(),
                 events.type.codec(),
@@ -62,14 +65,42 @@ public final class KeyedStream<K, T> {
     /// Calls a function for each event, with a state and timers for each key.
     public <S, O> EventStream<O> process(
             String name, Class<S> state, Class<O> result, ProcessFunction<K, T, S, O> function) {
-        boolean isTimed = events.step.isTimed();
-        var definition = new ProcessOperator.Definition(
-                selector(), events.type.codec(), Codecs.of(state), result, isTimed, Erasure.of(function));
-        return new EventStream<>(
-                events.plan, events.plan.keyed("process", name, events.step, isTimed, definition), DataType.of(result));
+        return new ProcessedStream<>(this, false, 0).process(name, state, result, function);
     }
 
-    private <R> KeyedStream<K, Either<T, R>> beside(KeyedStream<K, R> other) {
+    /// Lets `process` get the events and timers of each key in the order of their times, however they arrive. Each
+    /// event waits until event time has passed it; a late one is passed on at once.
+    public ProcessedStream<K, T> inTimeOrder() {
+        return new ProcessedStream<>(this, true, 0);
+    }
+
+    /// Lets `process` forget the state of a key that has not been updated for a span of event time.
+    public ProcessedStream<K, T> forgetAfter(Duration time) {
+        return new ProcessedStream<>(this, false, 0).forgetAfter(time);
+    }
+
+    /// Passes on the first event of each key that arrives, and drops the others.
+    ///
+    /// @param remembered for which span of event time after that event
+    public EventStream<T> deduplicate(String name, Duration remembered) {
+        return forgetAfter(remembered)
+                .add("deduplicate", name, DataType.of(Boolean.class), events.type, (event, context) -> {
+                    if (context.state().isEmpty()) {
+                        context.update(true);
+                        context.emit(event);
+                    }
+                });
+    }
+
+    /// Joins each event with all those of another stream that have its key, or with those [within a
+    /// span][PairJoin#within].
+    public <R> PairJoin<T, R> join(KeyedStream<K, R> other) {
+        return new PairJoin<>(beside(other));
+    }
+
+    /// The events of this stream and another one, as the left and right ones of their keys. A step can so have two
+    /// inputs.
+    public <R> KeyedStream<K, Either<T, R>> beside(KeyedStream<K, R> other) {
         DataType<Either<T, R>> type = DataType.of(Either.class, events.type, other.events.type);
         return new KeyedStream<>(
                 events.map(type, Either::<T, R>ofLeft).union(other.events.map(type, Either::<T, R>ofRight)),

@@ -3,7 +3,8 @@ package dev.hypha.stream;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Reacts to the events and timers of one key. Events are passed on as they arrive, in the order of their partition.
+/// Reacts to the events and timers of one key. Events are passed on as they arrive, in the order of their partition: in
+/// a backlog, that may be before an earlier timer has fired. [KeyedStream#inTimeOrder] changes that.
 ///
 /// @param <K> the key
 /// @param <T> the events

@@ -10,6 +10,7 @@ import dev.hypha.stream.internal.operator.LongCells;
 import dev.hypha.stream.internal.operator.ObjectCells;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.Step;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,11 @@ public final class WindowedStream<K, T, W> {
         return doubles(name, Fold.SUM, value);
     }
 
+    /// The exact sum of a decimal number.
+    public EventStream<Result<K, W, BigDecimal>> sumOfDecimals(String name, Function<T, BigDecimal> value) {
+        return objects(name, "decimal-sum", Aggregate.sumOfDecimals(value));
+    }
+
     /// The smallest value of a decimal number.
     public EventStream<Result<K, W, Double>> minOfDoubles(String name, ToDoubleFunction<T> value) {
         return doubles(name, Fold.MIN, value);
@@ -110,6 +116,11 @@ public final class WindowedStream<K, T, W> {
                     StreamException.Kind.PROGRAM, "'" + name + "' must keep at least 1 event, was " + limit);
         }
         return objects(name, "top-" + limit, new Aggregates.First<>(keyed.events.type, limit, order.reversed()));
+    }
+
+    /// The largest event, with all that are as large.
+    public EventStream<Result<K, W, List<T>>> largest(String name, Comparator<? super T> order) {
+        return objects(name, "largest", new Aggregates.Largest<>(keyed.events.type, order));
     }
 
     /// All events, in no particular order.

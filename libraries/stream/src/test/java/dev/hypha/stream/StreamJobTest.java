@@ -114,7 +114,7 @@ class StreamJobTest {
                         .count("n")));
         assertFails("check its unit", job(views -> views.timedByMillis(_ -> 1_800_000_000_000_000L, Duration.ZERO)));
         assertFails(
-                "long overflow",
+                "exceeds 64 bits",
                 job(views -> views.timedByArrival().keyBy(PAGE).window(SECONDS).sum("n", _ -> Long.MAX_VALUE)));
     }
 

@@ -68,6 +68,9 @@ public final class Connectors implements StreamExtension {
         checkPath(options, path);
         FileSource<?> all = in.apply(Path.of(path)).format(text);
         FileSource<?> source = pattern.isEmpty() ? all : all.matching(pattern);
+        if (options.value("subfolders").isPresent()) {
+            source = source.subfolders(options.flag("subfolders", false));
+        }
         return options.flag("follow", true) ? source : source.once();
     }
 

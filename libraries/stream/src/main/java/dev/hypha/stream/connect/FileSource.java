@@ -9,18 +9,23 @@ import dev.hypha.stream.spi.Source;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A source that reads the lines of a file, or of the files in a folder; made by [JsonLines], [Csv] or [TextLines].
 /// Immutable.
 ///
-/// Each line is read once, also if its file grows, is renamed or is rotated within the folder. Each file has its own
-/// event time, and is read by one worker. All workers must see the same folder. A file must stay there until a
-/// checkpoint has followed its last line.
+/// Each line is read once, also if its file grows, is renamed, rotated, packed with gzip or uploaded again. Each file
+/// has its own event time, and is read by one worker. All workers must see the same folder. A file must stay there
+/// until a checkpoint has followed its last line.
 public final class FileSource<T> implements Source<T> {
     interface Formats<T> {
         FileFormat<T> of(DataType<T> type, FileSettings settings);
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSource.class);
 
     private final FileSettings settings;
     private final Formats<T> formats;
@@ -38,6 +43,18 @@ public final class FileSource<T> implements Source<T> {
     /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
     public FileSource<T> matching(String pattern) {
         return new FileSource<>(settings.matching(pattern), formats);
+    }
+
+    /// Sets whether the files of all subfolders are read, or of none. By default only those of folders that are named
+    /// like `day=2026-03-01` are.
+    public FileSource<T> subfolders(boolean all) {
+        return new FileSource<>(settings.withSubfolders(all), formats);
+    }
+
+    /// Reads a file again from its top when it was edited.
+    @Override
+    public FileSource<T> asTable() {
+        return new FileSource<>(settings.asTable(), formats);
     }
 
     /// Ends the input at the current end of the files. Their last lines need no line end.
@@ -77,10 +94,13 @@ public final class FileSource<T> implements Source<T> {
 
     @Override
     public Source.Reader<T> open(Source.Context<T> context) throws IOException {
-        return open(context, () -> System.nanoTime() / 1_000_000);
+        return open(
+                context,
+                () -> System.nanoTime() / 1_000_000,
+                warning -> LOG.warn("job {}: {}", context.job(), warning));
     }
 
-    Source.Reader<T> open(Source.Context<T> context, LongSupplier millis) throws IOException {
-        return new FolderReader<>(settings, formats.of(context.type(), settings), context, millis);
+    Source.Reader<T> open(Source.Context<T> context, LongSupplier millis, Consumer<String> log) throws IOException {
+        return new FolderReader<>(settings, formats.of(context.type(), settings), context, millis, log);
     }
 }

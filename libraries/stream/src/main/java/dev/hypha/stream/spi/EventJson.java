@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
-import dev.hypha.stream.internal.files.Lines;
+import dev.hypha.stream.internal.files.values.ByteOrderMark;
 import dev.hypha.stream.internal.files.values.StrictJson;
 import java.io.IOException;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class EventJson<T> {
     ///
     /// @throws IllegalArgumentException if the bytes are not such an event, with the reason
     public T read(byte[] bytes, int from, int length) {
-        int skip = Lines.markLength(bytes, from, length);
+        int skip = ByteOrderMark.lengthAt(bytes, from, length);
         try {
             return Optional.<T>ofNullable(reader.readValue(bytes, from + skip, length - skip))
                     .orElseThrow(() -> new IllegalArgumentException("it is null"));

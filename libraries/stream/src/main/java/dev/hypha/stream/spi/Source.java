@@ -29,6 +29,12 @@ public interface Source<T> {
         return false;
     }
 
+    /// The source for an input whose events are only rows of a joined table. A row that is read again does no harm
+    /// there, so the source can read data again that has been changed.
+    default Source<T> asTable() {
+        return this;
+    }
+
     /// Opens the reader of one worker.
     Reader<T> open(Context<T> context) throws IOException;
 

@@ -12,21 +12,21 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.Source;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,7 +150,10 @@ class FileSourceTest {
                 append(name, "\n");
                 Path other = home.resolve("old" + step);
                 switch (random.nextInt(8)) {
-                    case 0 -> Files.move(log, other);
+                    case 0 -> {
+                        Files.move(log, other);
+                        Files.createFile(log);
+                    }
                     case 1 -> {
                         byte[] all = Files.readAllBytes(log);
                         int cut = random.nextInt(all.length);
@@ -165,12 +168,14 @@ class FileSourceTest {
                     default -> disturb(readers, random);
                 }
             }
-            assertSameBag(written, readers.drain().events, "seed " + seed);
+            assertSameBag(written, readers.drain().events, "seed " + seed + ": " + readers.warnings);
+            readers.close();
         }
     }
 
     private static void disturb(Readers<String> readers, Random random) throws IOException {
         if (random.nextInt(5) == 0) {
+
             readers.restore(1 + random.nextInt(4));
         }
         for (int rounds = random.nextInt(3); rounds > 0; rounds--) {
@@ -195,10 +200,8 @@ class FileSourceTest {
     }
 
     @Test
-    void aCompressedFileIsRefusedOnce() throws IOException {
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("a.gz")))) {
-            out.write("1\n".getBytes(UTF_8));
-        }
+    void aFileThatIsNotPackedWithGzipIsRefusedOnce() throws IOException {
+        append("a.zst", HexFormat.of().parseHex("28b52ffd0458110000310a"));
         Readers<String> readers = follow().drain();
         readers.restore(3);
         assertEquals(
@@ -223,11 +226,13 @@ class FileSourceTest {
     }
 
     @Test
-    void deletedFilesLeaveTheState() throws IOException {
+    void deletedFilesLeaveTheStateAfterAWeek() throws IOException {
         Path log = append("a", "1\n");
         Readers<String> readers = follow().drain();
         Files.delete(log);
-        readers.drain().now += 60_000;
+        for (int day = 0; day < 10; day++) {
+            readers.drain().now += Duration.ofDays(1).toMillis();
+        }
         assertEquals(
                 List.of(1, 1),
                 readers.drain().positions().stream().map(bytes -> bytes.length).toList());

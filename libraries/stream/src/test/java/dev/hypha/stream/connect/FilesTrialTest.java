@@ -50,7 +50,7 @@ class FilesTrialTest {
                 .mapToInt(position -> position.length)
                 .sum();
         System.out.println("trial: " + files + " files have positions of " + bytes + " bytes");
-        assertTrue(bytes < 9 * files, bytes + " bytes");
+        assertTrue(bytes < 17 * files, bytes + " bytes");
         readers.restore(3);
         readers.drain().now += 60_000;
         assertTrue(readers.drain().supplies.size() <= 3 * 32);

@@ -25,8 +25,12 @@ final class Readers<T> implements Emitter<T>, Closeable {
     /// The partitions of the last round, by name.
     final Map<String, Source.Supply> supplies = new HashMap<>();
 
+    final List<String> warnings = new ArrayList<>();
+
     long now;
 
+    private List<byte[]> stored = List.of();
+    private int storedEvents;
     private final Source<T> source;
     private final Class<T> type;
     private final List<Source.Reader<T>> readers = new ArrayList<>();
@@ -41,13 +45,28 @@ final class Readers<T> implements Emitter<T>, Closeable {
         return readers.stream().map(Source.Reader::position).toList();
     }
 
+    void checkpoint() {
+        stored = positions();
+        storedEvents = events.size();
+    }
+
     void restore(int workers) throws IOException {
-        List<byte[]> positions = positions();
+        checkpoint();
+        kill(workers);
+    }
+
+    /// Goes back to the last checkpoint.
+    void kill(int workers) throws IOException {
+        List<byte[]> positions = stored;
+        events.subList(storedEvents, events.size()).clear();
         close();
         for (int worker = 0; worker < workers; worker++) {
             var context =
                     new Source.Context<>("test", DataType.of(type), worker, workers, positions, Duration.ofSeconds(30));
-            readers.add(source instanceof FileSource<T> files ? files.open(context, () -> now) : source.open(context));
+            readers.add(
+                    source instanceof FileSource<T> files
+                            ? files.open(context, () -> now, warnings::add)
+                            : source.open(context));
         }
     }
 

@@ -58,6 +58,9 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
             if (input.isTimed() && input.silence() > 0 && !silent.isEmpty()) {
                 sentences.add("Windows no longer wait for " + String.join(", ", silent) + " of the "
                         + input.step().label() + ", after " + span(input.silence()) + " without events.");
+            } else if (!input.isTimed() && !silent.isEmpty()) {
+                sentences.add("The " + input.step().label() + " has had no events from " + String.join(", ", silent)
+                        + " for " + span(input.silence()) + ".");
             }
         }
         if (seen.eventTime() != Long.MAX_VALUE && seen.eventTime() > now + AHEAD_MILLIS) {

@@ -8,15 +8,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Holds back a new file that repeats a known one. A rotation may be copying that one, and truncate it next: the copy
 /// then claims its mark. If nothing like that happens for a while, the new file has events of its own.
 final class CopyDetector {
-    static final long SETTLE_MILLIS = 5000;
-
-    /// Ends the wait for two files that keep growing alike.
-    private static final long WAIT_MAX_MILLIS = 300_000;
 
     /// How many files with the same head are compared, the last changed first.
     private static final int COMPARED = 1024;
@@ -24,19 +22,20 @@ final class CopyDetector {
     /// After so many comparisons in one scan each file gets only one, as thousands may arrive with the same head.
     private static final int COMPARISONS_MAX = 20_000;
 
-    private record Wait(long size, long grownAt, long since) {}
+    /// What follows the name of a file, or its stem, in the name of its copy.
+    private static final Pattern ADDITION = Pattern.compile("[^\\p{L}\\p{N}].*");
+
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?i) (\\(\\d+\\)|(- )?copy( \\(?\\d+\\)?)?)(?=\\.\\w+$|$)");
 
     private final Map<Long, List<Cursor<?>>> originals = new HashMap<>();
     private final Set<Cursor<?>> copied = new HashSet<>();
-    private Map<Object, Wait> earlier = Map.of();
-    private Map<Object, Wait> waits = new HashMap<>();
 
     private int comparisons;
 
     void beginScan() {
         comparisons = 0;
-        earlier = waits;
-        waits = new HashMap<>();
+
         copied.clear();
     }
 
@@ -60,19 +59,33 @@ final class CopyDetector {
         return copied.contains(cursor);
     }
 
-    boolean mustWait(FileStat seen, long hash, OpenFile file, long now) throws IOException {
-        Wait wait = earlier.getOrDefault(seen.key(), new Wait(seen.size(), now, now));
-        long grownAt = wait.size == seen.size() ? wait.grownAt : now;
-        if (now - grownAt >= SETTLE_MILLIS || now - wait.since >= WAIT_MAX_MILLIS) {
-            return false;
-        }
+    /// Holds the files that a new one may repeat where they are, and returns whether there are any.
+    boolean holdOriginals(long hash, OpenFile file) throws IOException {
+        boolean found = false;
         for (Cursor<?> original : candidates(hash)) {
             if (mayRepeat(file, original)) {
                 copied.add(original);
-                waits.put(seen.key(), new Wait(seen.size(), grownAt, wait.since));
+                found = true;
             }
         }
-        return waits.containsKey(seen.key());
+        return found;
+    }
+
+    /// The file that a new one repeats, if one of them is named after the other, as `a.bak` and `a (1)` are after `a`.
+    Optional<Cursor<?>> namedOriginal(FileStat seen, long hash, OpenFile file) throws IOException {
+        for (Cursor<?> original : candidates(hash)) {
+            String name = original.seen().below();
+            if ((isNamedAfter(seen.below(), name) || isNamedAfter(name, seen.below())) && repeats(file, original)) {
+                return Optional.of(original);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isNamedAfter(String name, String original) {
+        return (name.startsWith(original)
+                        && ADDITION.matcher(name.substring(original.length())).matches())
+                || NUMBERED.matcher(name).replaceFirst("").equals(original);
     }
 
     /// Whether a file is the beginning of a known one, or the other way round.
@@ -92,8 +105,13 @@ final class CopyDetector {
         return some;
     }
 
-    /// Also true if the original has been truncated or moved since the listing; the next scan decides then.
+    /// A compressed file is not unpacked for this: its head is enough.
     private static boolean mayRepeat(OpenFile file, Cursor<?> cursor) throws IOException {
+        return file instanceof GzipFile || cursor.isPacked() || repeats(file, cursor);
+    }
+
+    /// Also true if the original has been truncated or moved since the listing; the next scan decides then.
+    private static boolean repeats(OpenFile file, Cursor<?> cursor) throws IOException {
         try (OpenFile original = cursor.seen().open()) {
             long common = Math.min(file.size(), original.size());
             return Arrays.equals(file.before(common), original.before(common)) || !cursor.continuesIn(original);

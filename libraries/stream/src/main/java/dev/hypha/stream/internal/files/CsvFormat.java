@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.data.RecordAccess;
+import dev.hypha.stream.internal.files.values.ByteOrderMark;
 import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.stream.internal.files.values.StrictJson;
 import dev.hypha.text.NumberColumn;
@@ -169,7 +170,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
 
         @Override
         public Optional<T> decode(byte[] bytes, int from, int length) {
-            int mark = Lines.markLength(bytes, from, length); // files that were joined keep theirs
+            int mark = ByteOrderMark.lengthAt(bytes, from, length);
             List<String> cells = splitter.split(bytes, from + mark, length - mark);
             if (cells.isEmpty() || (hasHeader && width > 1 && cells.equals(header))) {
                 return Optional.empty();

@@ -6,21 +6,36 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one file from its [Mark] on. Between reads it has no open file and no buffer. Each read includes the bytes
-/// that the mark covers, so it never continues in other content.
-final class Cursor<T> implements Source.Partition<T> {
+/// Reads one file from its [Mark] on. Between reads it has no buffer, unless the file is compressed. Each read includes
+/// the bytes that the mark covers, so it never continues in other content.
+final class Cursor<T> implements Source.Partition<T>, Closeable {
     private static final int CHUNK = 1 << 17;
 
     final Head<T> head;
+    /// Whether the file may grow.
     private final boolean follows;
+
+    private final boolean endsInput;
     private final LineCounter counter = new LineCounter();
+    private final boolean isPacked;
     private FileStat seen;
+    /// The leading zeros of the file.
+    private long skipped;
+
+    private Optional<String> problem;
+    /// Keeps the place in a compressed file, and reaches another one after it has left the folder.
+    private @Nullable OpenFile kept;
+    /// Since when the file has been outside of the folder and silent.
+    private OptionalLong outsideSince = OptionalLong.empty();
+
     private Mark mark;
     private @Nullable String id;
 
@@ -36,14 +51,89 @@ final class Cursor<T> implements Source.Partition<T> {
     /// Whether the last read did not find the file, or found other content.
     private boolean isInDoubt;
 
-    Cursor(FileStat seen, Head<T> head, Mark mark, boolean follows) {
+    Cursor(FileStat seen, OpenFile file, Head<T> head, Start.At start, boolean follows) throws IOException {
         this.seen = seen;
         this.head = head;
-        this.mark = mark;
-        this.follows = follows;
-        expected = seen.size();
+        this.mark = start.mark().of(seen.id());
+        this.problem = start.problem();
+        this.isPacked = file instanceof GzipFile;
+        this.follows = follows && !isPacked;
+        if (file instanceof PlainFile plain) {
+            skipped = plain.start();
+            expected = seen.size() - skipped;
+        } else {
+            expected = mark.details().packed() != 0 || problem.isPresent() ? mark.offset() : file.size();
+        }
         limit = mark.offset();
         searched = limit;
+        this.endsInput = !follows;
+        notePacked();
+    }
+
+    boolean isPacked() {
+        return isPacked;
+    }
+
+    /// Whether the file ends with a line that waits for its line end.
+    boolean hasOpenLine() {
+        return searched > mark.offset();
+    }
+
+    /// The size of the text when the folder was listed.
+    long listedSize() {
+        return isPacked ? expected : seen.size() - skipped;
+    }
+
+    /// The size of the text now, if the file is found.
+    OptionalLong currentSize() throws IOException {
+        if (!follows) {
+            return OptionalLong.of(listedSize());
+        } else if (outsideSince.isPresent()) {
+            return OptionalLong.of(expected);
+        }
+        return seen.again().map(file -> OptionalLong.of(file.size() - skipped)).orElse(OptionalLong.empty());
+    }
+
+    /// Keeps a followed file open, so that its last lines can be read if it is moved away or deleted.
+    void keepOpen() throws IOException {
+        if (kept == null && follows && !isInDoubt) {
+            try {
+                kept = seen.open();
+            } catch (NoSuchFileException e) {
+                isInDoubt = true;
+            }
+        }
+    }
+
+    /// Notes that the file is not in the folder, and returns whether it is still read.
+    boolean followsOutside(long now) {
+        try {
+            if (kept == null || isPacked || problem.isPresent() || !continuesIn(kept)) {
+                return false;
+            }
+            if (outsideSince.isEmpty() || kept.size() > expected) {
+                outsideSince = OptionalLong.of(now);
+                isInDoubt = false;
+                expected = kept.size();
+                limit = Math.min(limit, expected);
+            }
+            return hasBacklog() || !hasSettledOutside(now);
+        } catch (IOException e) {
+            return false; // a network share keeps no deleted file for other machines
+        }
+    }
+
+    boolean hasSettledOutside(long now) {
+        return now - outsideSince.orElse(now) >= Growth.SETTLE_MILLIS;
+    }
+
+    @Override
+    public void close() throws IOException {
+        OpenFile open = kept;
+        kept = null;
+        if (open != null) {
+            open.close();
+        }
     }
 
     Mark mark() {
@@ -59,7 +149,7 @@ final class Cursor<T> implements Source.Partition<T> {
     }
 
     boolean hasBacklog() {
-        return isInDoubt || searched < Math.max(limit, expected);
+        return isInDoubt || problem.isPresent() || searched < Math.max(limit, expected);
     }
 
     /// Whether a file has the bytes that were read last.
@@ -70,12 +160,23 @@ final class Cursor<T> implements Source.Partition<T> {
     }
 
     /// Notes that the file is still the same, after a change of its name or size.
-    void confirm(FileStat now) {
+    void confirm(FileStat now, PlainFile file, Mark verified) {
         seen = now;
-        expected = now.size();
+        skipped = file.start();
+        mark = verified.of(now.id());
+        expected = listedSize();
         isInDoubt = false;
         searched = mark.offset();
-        allow(Math.min(limit, now.size()));
+        allow(Math.min(limit, expected));
+    }
+
+    /// Whether a compressed file is still the same. Only a change of its size is noticed without unpacking it.
+    boolean confirmPacked(FileStat now) {
+        if (isInDoubt || now.size() != seen.size() || !now.created().equals(seen.created())) {
+            return false;
+        }
+        seen = now;
+        return true;
     }
 
     /// Notes that the file has grown, before that part may be read.
@@ -107,32 +208,64 @@ final class Cursor<T> implements Source.Partition<T> {
         if (isInDoubt || (searched >= limit && hasBacklog())) {
             return seen.name() + " (its folder is being checked for a rotation)";
         }
-        return seen.name() + (searched > mark.offset() ? " (its last line is not complete)" : "");
+        return seen.name() + (hasOpenLine() ? " (its last line is not complete)" : "");
     }
 
     @Override
     public Supply read(Emitter<T> out) throws IOException {
         long before = mark.offset();
-        if (searched < limit && !isInDoubt) {
-            try (OpenFile file = seen.open()) {
-                if (head.refusal().isPresent()) {
-                    out.broken(Broken.of(seen.name(), head.refusal().get(), file.read(0, Lines.SAMPLE)));
-                    mark = Mark.at(mark.group(), limit, Mark.checkOf(head.hash(), file, limit));
-                    searched = limit;
+        if ((searched < limit || problem.isPresent()) && !isInDoubt) {
+            try {
+                if (isPacked && kept == null) {
+                    kept = seen.open();
                 }
-                for (int length = CHUNK; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
-                    readChunk(file, Math.min(limit, before + length), out);
+                if (kept != null && (isPacked || outsideSince.isPresent())) {
+                    read(kept, out);
+                } else {
+                    try (OpenFile file = seen.open()) {
+                        read(file, out);
+                    }
                 }
             } catch (NoSuchFileException e) {
                 isInDoubt = true;
             }
+            notePacked();
         }
         if (searched < limit && !isInDoubt) {
             return Supply.MORE;
-        } else if (hasBacklog() && (mark.offset() == before || !follows)) {
+        } else if (hasBacklog() && (mark.offset() == before || endsInput)) {
             return Supply.UNAVAILABLE;
         }
-        return follows ? Supply.CAUGHT_UP : Supply.ENDED;
+        return endsInput ? Supply.ENDED : Supply.CAUGHT_UP;
+    }
+
+    private void read(OpenFile file, Emitter<T> out) throws IOException {
+        Optional<String> refusal = problem.or(head::refusal);
+        if (refusal.isPresent()) {
+            out.broken(Broken.of(seen.name(), refusal.get(), file.read(0, Lines.SAMPLE)));
+            problem = Optional.empty();
+            limit = Math.max(limit, isPacked ? 0 : expected);
+            mark = isPacked ? mark : Mark.at(head, mark.id(), file, limit);
+            searched = limit;
+        }
+        long before = mark.offset();
+        if (isPacked) { // going back to number a broken line would mean unpacking again
+            var _ = counter.lineAt(Math.max(0, before - Mark.SPAN), file, head.lines());
+        }
+        for (int length = CHUNK; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
+            readChunk(file, Math.min(limit, before + length), out);
+        }
+        if (mark.details().early() == 0 && !mark.isShort() && !isPacked) {
+            mark = mark.withEarly(Mark.earlyOf(head, file, mark.offset()));
+        }
+    }
+
+    /// Notes the end of a compressed file, so that a recovery need not unpack it.
+    private void notePacked() throws IOException {
+        if (isPacked && !hasBacklog()) {
+            mark = mark.withPacked(Mark.Details.hashOf(seen.size()));
+            close();
+        }
     }
 
     private void readChunk(OpenFile file, long until, Emitter<T> out) throws IOException {
@@ -143,11 +276,13 @@ final class Cursor<T> implements Source.Partition<T> {
         // The second look finds a truncation during the first, which can leave zeros or new lines in the bytes.
         if (base + to < until
                 || Mark.checkOf(head.hash(), bytes, at) != mark.check()
-                || Mark.checkOf(head.hash(), bytes, to) != Mark.checkOf(head.hash(), file, until)
-                || !continuesIn(file)) {
+                || (!isPacked
+                        && (Mark.checkOf(head.hash(), bytes, to) != Mark.checkOf(head.hash(), file, until)
+                                || !continuesIn(file)))) {
             isInDoubt = true;
             return;
         }
+        int first = at;
         Lines lines = head.lines();
         boolean isFinal = until == limit && !follows;
         boolean isInLongLine = mark.isInLongLine();
@@ -183,7 +318,7 @@ final class Cursor<T> implements Source.Partition<T> {
             }
             at = lines.begin(bytes, Math.min(to, end + lines.width), to);
         }
-        mark = new Mark(mark.group(), base + at, Mark.checkOf(head.hash(), bytes, at), isInLongLine, false);
+        mark = mark.after(head.hash(), bytes, first, at, isInLongLine);
         searched = until == limit && rows < Columns.ROWS ? limit : mark.offset();
     }
 

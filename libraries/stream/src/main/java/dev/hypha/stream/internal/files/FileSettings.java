@@ -10,13 +10,23 @@ import java.nio.file.PathMatcher;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
 
 /// What a user has said about a source of files.
 ///
 /// @param path a file or a folder
 /// @param pattern a glob for the names in the folder
 /// @param follows whether the source waits for more lines and files
-public record FileSettings(Path path, Optional<String> pattern, boolean follows, TextFormat text, EventFormat values) {
+/// @param subfolders whether they are read; by default only those named like `day=2026-03-01` are
+/// @param isTable whether reading a line again does no harm
+public record FileSettings(
+        Path path,
+        Optional<String> pattern,
+        boolean follows,
+        TextFormat text,
+        EventFormat values,
+        Optional<Boolean> subfolders,
+        boolean isTable) {
     private static final Pattern UNFINISHED = Pattern.compile("(?is)[._].*|.*(\\.tmp|\\.part|~)");
 
     public FileSettings {
@@ -29,28 +39,53 @@ public record FileSettings(Path path, Optional<String> pattern, boolean follows,
 
     /// Follows all files of a path, and detects their format.
     public static FileSettings of(Path path) {
-        return new FileSettings(path, Optional.empty(), true, TextFormat.OPEN, EventFormat.DEFAULT);
+        return new FileSettings(
+                path, Optional.empty(), true, TextFormat.OPEN, EventFormat.DEFAULT, Optional.empty(), false);
     }
 
     public FileSettings matching(String glob) {
-        return new FileSettings(path, Optional.of(glob), follows, text, values);
+        return new FileSettings(path, Optional.of(glob), follows, text, values, subfolders, isTable);
     }
 
     public FileSettings once() {
-        return new FileSettings(path, pattern, false, text, values);
+        return new FileSettings(path, pattern, false, text, values, subfolders, isTable);
     }
 
     public FileSettings with(TextFormat other) {
-        return new FileSettings(path, pattern, follows, other, values);
+        return new FileSettings(path, pattern, follows, other, values, subfolders, isTable);
     }
 
     public FileSettings with(EventFormat other) {
-        return new FileSettings(path, pattern, follows, text, other);
+        return new FileSettings(path, pattern, follows, text, other, subfolders, isTable);
+    }
+
+    public FileSettings withSubfolders(boolean all) {
+        return new FileSettings(path, pattern, follows, text, values, Optional.of(all), isTable);
+    }
+
+    public FileSettings asTable() {
+        return new FileSettings(path, pattern, follows, text, values, subfolders, true);
+    }
+
+    /// Whether a name is one that programs give to what is hidden or not complete.
+    static boolean isUnfinished(String name) {
+        return UNFINISHED.matcher(name).matches();
+    }
+
+    /// Whether the files of a subfolder are read.
+    boolean enters(String folder) {
+        return !isUnfinished(folder) && subfolders.orElse(folder.indexOf('=') > 0);
     }
 
     /// Whether a file is among those that are read.
     public boolean covers(Path file) {
-        return real(path).equals(real(file).getParent()) && names().matches(file.getFileName());
+        Path folder = real(path);
+        Path real = real(file);
+        return real.startsWith(folder)
+                && !real.equals(folder)
+                && IntStream.range(folder.getNameCount(), real.getNameCount() - 1)
+                        .allMatch(at -> enters(real.getName(at).toString()))
+                && names().matches(file.getFileName());
     }
 
     /// Resolves the links in the part of a path that exists.
@@ -66,8 +101,7 @@ public record FileSettings(Path path, Optional<String> pattern, boolean follows,
 
     /// Which names in the folder are read.
     PathMatcher names() {
-        return pattern.map(FileSettings::glob)
-                .orElse(name -> !UNFINISHED.matcher(name.toString()).matches());
+        return pattern.map(FileSettings::glob).orElse(name -> !isUnfinished(name.toString()));
     }
 
     private static PathMatcher glob(String pattern) {

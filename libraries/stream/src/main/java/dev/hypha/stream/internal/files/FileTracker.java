@@ -1,6 +1,8 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.stream.internal.files.Starts.Pass;
 import dev.hypha.stream.spi.Source;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -8,47 +10,57 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Decides from each listing which files are this worker's, and where each of them continues.
-final class FileTracker<T> {
+/// Decides from each listing which files are this worker's, and keeps a [Cursor] for each.
+final class FileTracker<T> implements Closeable {
+    /// Up to this offset, a file that grows is also searched for edits.
+    private static final long SMALL_FILE = 1 << 20;
+
     /// A file without a cursor. It is not opened again until it changes, or a mark of its group loses its file.
     ///
     /// @param group empty if it has no head yet
     private record Other(FileStat seen, Optional<Integer> group) {}
 
-    /// The order in which files without a cursor are examined.
-    private enum Pass {
-        /// Files claim their marks, the largest first. Copies wait, so that they do not take the mark of a
-        /// third file.
-        ORIGINALS,
-        /// The other wanted files claim a mark, or begin.
-        WANTED,
-        /// The remaining marks may belong to files that were rotated to other names.
-        UNWANTED
-    }
-
     private final FileSettings settings;
     private final FileFormat<T> format;
     private final Source.Context<T> context;
+    private final Warnings warnings;
     private final Map<Object, Cursor<T>> cursors = new LinkedHashMap<>();
+    /// The cursors whose files have left the folder, and are still read through their open handles.
+    private final Set<Cursor<T>> leaving = new LinkedHashSet<>();
+
+    /// The heads of those that this scan has released. Their marks wait for the first pass of the next one.
+    private final Set<Long> released = new HashSet<>();
+
     private final Map<Object, Other> others = new HashMap<>();
     private final UnclaimedMarks unclaimed = new UnclaimedMarks();
     private final CopyDetector copies = new CopyDetector();
+    private final Starts starts;
+    private final SetAsideFiles setAside = new SetAsideFiles();
     private Optional<String> undecided = Optional.empty();
 
-    FileTracker(FileSettings settings, FileFormat<T> format, Source.Context<T> context, long now) {
+    FileTracker(FileSettings settings, FileFormat<T> format, Source.Context<T> context, Warnings warnings, long now) {
         this.settings = settings;
         this.format = format;
         this.context = context;
-        context.positions().stream()
-                .flatMap(position -> Mark.read(position).stream())
+        this.warnings = warnings;
+        this.starts = new Starts(settings, unclaimed, copies, warnings);
+        List<Mark> marks = context.positions().stream()
+                .flatMap(position -> Marks.read(position).stream())
+                .toList();
+        marks.forEach(setAside::note);
+        marks.stream()
                 .filter(mark -> Mark.isOwned(mark.group(), context))
+                .sorted(Comparator.comparingInt(mark -> -mark.details().goneHours()))
                 .forEach(mark -> unclaimed.add(mark, "a file of " + settings.path(), now));
     }
 
@@ -56,18 +68,24 @@ final class FileTracker<T> {
     List<Cursor<T>> update(Listing listing, Predicate<Cursor<T>> isListed, long now) throws IOException {
         undecided = Optional.empty();
         copies.beginScan();
+        released.clear();
+        starts.beginScan(now);
+        setAside.retain(listing);
         others.values().removeIf(other -> !other.seen.equals(listing.files().get(other.seen.key())));
         for (Cursor<T> cursor : List.copyOf(cursors.values())) {
             FileStat seen = listing.files().get(cursor.seen().key());
+            if (seen == null && cursor.followsOutside(now)) {
+                leaving.add(cursor);
+                copies.forget(cursor);
+                continue;
+            }
             // Under a new name the inode may be another file that begins alike, and has a further mark to claim.
             boolean hasMoved = seen != null
                     && seen.isWanted()
                     && !seen.path().equals(cursor.seen().path());
-            if (seen == null || !confirm(cursor, seen) || hasMoved) {
-                boolean holdsTime = cursor.hasBacklog() || (cursor.seen().equals(seen) && isListed.test(cursor));
-                cursors.remove(cursor.seen().key());
-                copies.forget(cursor);
-                unclaimed.add(cursor.mark().listed(holdsTime), cursor.seen().name(), now);
+            if (seen == null || hasMoved || leaving.contains(cursor) || !confirm(cursor, seen)) {
+                boolean hasNews = seen != null && (seen.size() != cursor.seen().size() || isListed.test(cursor));
+                release(cursor, cursor.hasBacklog() || (hasMoved && hasNews), now);
             }
         }
         List<Cursor<T>> found = new ArrayList<>();
@@ -76,23 +94,50 @@ final class FileTracker<T> {
                 examine(listing, pass, now, found);
             }
         }
-        // A folder that is away for a while must not make the source forget what it has read.
-        unclaimed.expire(listing.exists() ? now - CopyDetector.SETTLE_MILLIS : Long.MIN_VALUE);
+        unclaimed.endScan(now, listing.exists(), (mark, file) -> remembers(mark, file, listing));
         if (unclaimed.missesPartition()) {
             undecided = Optional.of("a file has gone, and is looked for under other names");
         }
         return found;
     }
 
+    private void release(Cursor<T> cursor, boolean holdsTime, long now) throws IOException {
+        if (leaving.remove(cursor) && cursor.hasOpenLine() && cursor.hasSettledOutside(now)) {
+            warnings.warn(cursor.seen().name() + " has gone; its last line had no line end, and was not read");
+        }
+        cursors.remove(cursor.seen().key());
+        copies.forget(cursor);
+        cursor.close();
+        unclaimed.add(cursor.mark().listed(holdsTime), cursor.seen().name(), now);
+    }
+
+    /// Warns of a file that no other one continues. A table that returns to an earlier version must be read again.
+    private boolean remembers(Mark mark, String file, Listing listing) {
+        if (mark.isListed()) {
+            warnings.warn(
+                    file + " was removed or overwritten; any lines after byte " + mark.offset() + " were not read");
+        } else if (!settings.isTable() && listing.hasName(mark.id())) {
+            warnings.warn(file + " was overwritten after " + mark.offset()
+                    + " bytes had been read; if it now has other lines at its top, all its lines are read as new ones");
+        }
+        return !settings.isTable();
+    }
+
     private boolean confirm(Cursor<T> cursor, FileStat seen) throws IOException {
         if (seen.equals(cursor.seen()) && !cursor.isInDoubt()) {
             return true;
+        } else if (cursor.isPacked()) {
+            return cursor.confirmPacked(seen);
         }
         try (OpenFile file = seen.open()) {
-            if (!cursor.continuesIn(file)) {
+            if (!(file instanceof PlainFile plain) || !cursor.continuesIn(file)) {
                 return false;
             }
-            cursor.confirm(seen);
+            Mark mark = cursor.mark();
+            if (settings.isTable() || seen.size() <= cursor.seen().size() || mark.offset() <= SMALL_FILE) {
+                mark = starts.verified(seen, file, cursor.head, mark);
+            }
+            cursor.confirm(seen, plain, mark);
             copies.touch(cursor);
             return true;
         } catch (NoSuchFileException e) {
@@ -111,7 +156,7 @@ final class FileTracker<T> {
                 .toList();
         for (FileStat seen : unknown) {
             try (OpenFile file = seen.open()) {
-                adopt(seen, file, pass, now).ifPresent(cursor -> {
+                adopt(seen, file, pass, listing, now).ifPresent(cursor -> {
                     others.remove(seen.key());
                     cursors.put(seen.key(), cursor);
                     copies.touch(cursor);
@@ -131,33 +176,48 @@ final class FileTracker<T> {
         Other other = others.get(seen.key());
         return other == null
                 ? !cursors.containsKey(seen.key())
-                : other.group.filter(unclaimed::has).isPresent();
+                : other.group.filter(unclaimed::hasFresh).isPresent();
     }
 
-    private Optional<Cursor<T>> adopt(FileStat seen, OpenFile file, Pass pass, long now) throws IOException {
+    private Optional<Cursor<T>> adopt(FileStat seen, OpenFile file, Pass pass, Listing listing, long now)
+            throws IOException {
         Optional<Head<T>> top = Head.of(file, settings, format);
         Optional<Integer> group = top.map(head -> Mark.groupOf(head.hash()));
-        if (group.isPresent() && Mark.isOwned(group.get(), context)) {
-            Head<T> head = top.orElseThrow();
-            boolean mayClaim =
-                    unclaimed.has(group.get()) && !(pass == Pass.ORIGINALS && copies.repeatsAny(head.hash(), file));
-            Optional<Mark> mark = mayClaim ? unclaimed.claim(head.hash(), file) : Optional.empty();
-            if (mark.isEmpty() && pass == Pass.ORIGINALS) {
-                return Optional.empty();
-            } else if (mark.isEmpty() && pass == Pass.WANTED) {
-                if (settings.follows() && copies.mustWait(seen, head.hash(), file, now)) {
-                    undecided = Optional.of(seen.name() + " may be the copy of a file that is being rotated");
-                    return Optional.empty();
-                }
-                int check = Mark.checkOf(head.hash(), file, head.start());
-                mark = Optional.of(Mark.at(group.get(), head.start(), check));
+        Optional<Start> start = Optional.of(new Start.Not());
+        if (group.isPresent()
+                && Mark.isOwned(group.get(), context)
+                && !(file instanceof GzipFile && setAside.has(seen))) {
+            start = releaseLeaving(top.orElseThrow(), now)
+                    ? starts.of(seen, file, top.orElseThrow(), pass, listing)
+                    : Optional.of(new Start.Later("may continue a file that is still being read"));
+        }
+        switch (start.orElse(null)) {
+            case Start.At at -> {
+                return Optional.of(new Cursor<>(seen, file, top.orElseThrow(), at, settings.follows()));
             }
-            if (mark.isPresent()) {
-                return Optional.of(new Cursor<>(seen, head, mark.get(), settings.follows()));
+            case Start.Later(String why) -> {
+                others.remove(seen.key());
+                undecided = Optional.of(seen.name() + " " + why);
+            }
+            case Start.Not _ -> others.put(seen.key(), new Other(seen, group));
+            case null -> {}
+        }
+        return Optional.empty();
+    }
+
+    /// Frees the marks of the leaving files that have a head, and returns whether files with that head may
+    /// claim marks now.
+    private boolean releaseLeaving(Head<T> head, long now) throws IOException {
+        boolean all = true;
+        for (Cursor<T> cursor : List.copyOf(leaving)) {
+            if (cursor.head.hash() == head.hash() && cursor.hasBacklog()) {
+                all = false;
+            } else if (cursor.head.hash() == head.hash()) {
+                release(cursor, false, now);
+                released.add(head.hash());
             }
         }
-        others.put(seen.key(), new Other(seen, group));
-        return Optional.empty();
+        return all && !released.contains(head.hash());
     }
 
     Collection<Cursor<T>> cursors() {
@@ -185,9 +245,18 @@ final class FileTracker<T> {
         return undecided;
     }
 
-    byte[] position(Predicate<Cursor<T>> isListed) {
-        return Mark.write(Stream.concat(
-                unclaimed.marks(),
-                cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor)))));
+    byte[] position(Predicate<Cursor<T>> isListed, long now) {
+        return Marks.write(Stream.of(
+                        unclaimed.marks(now),
+                        setAside.marks().filter(mark -> Mark.isOwned(mark.group(), context)),
+                        cursors().stream().map(cursor -> cursor.mark().listed(isListed.test(cursor))))
+                .flatMap(marks -> marks));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Cursor<T> cursor : cursors.values()) {
+            cursor.close();
+        }
     }
 }

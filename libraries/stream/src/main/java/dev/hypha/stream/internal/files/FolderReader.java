@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -24,6 +27,11 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     /// So many files stay partitions when they are silent, so that explanations can name them.
     private static final int SILENT_MAX = 32;
+
+    /// So many files are kept open, those that had lines last.
+    private static final int OPEN_MAX = 32;
+
+    private static final long OPEN_LINE_MILLIS = 30_000;
 
     /// A folder up to this size is listed in each round.
     private static final int SMALL_FOLDER = 100;
@@ -44,6 +52,9 @@ public final class FolderReader<T> implements Source.Reader<T> {
     private final Source.Context<T> context;
     private final LongSupplier millis;
     private final FileTracker<T> tracker;
+    private final Warnings warnings;
+    /// The files whose last line has been named in a warning.
+    private final Set<Cursor<T>> unfinished = new HashSet<>();
 
     /// The partitions, with the time of their last backlog; the longest silent one is first.
     private final Map<Cursor<T>, Long> listed = new LinkedHashMap<>();
@@ -57,19 +68,33 @@ public final class FolderReader<T> implements Source.Reader<T> {
     /// Lists the files for the first time.
     ///
     /// @param millis a clock that never goes back
-    public FolderReader(FileSettings settings, FileFormat<T> format, Source.Context<T> context, LongSupplier millis)
+    /// @param log receives what the source could not know
+    public FolderReader(
+            FileSettings settings,
+            FileFormat<T> format,
+            Source.Context<T> context,
+            LongSupplier millis,
+            Consumer<String> log)
             throws IOException {
         this.settings = settings;
         this.names = settings.names();
         this.context = context;
         this.millis = millis;
-        tracker = new FileTracker<>(settings, format, context, millis.getAsLong());
-        listing = Listing.of(settings.path(), names);
+        warnings = new Warnings(log, millis);
+        tracker = new FileTracker<>(settings, format, context, warnings, millis.getAsLong());
+        listing = new Listing(settings, names);
         if (!settings.follows() && !listing.exists()) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
                     "there is no file or folder " + settings.path().toAbsolutePath()
                             + "; correct the path, which every worker must see");
+        }
+        if (context.worker() == 0
+                && settings.subfolders().isEmpty()
+                && listing.files().values().stream().noneMatch(FileStat::isWanted)) {
+            listing.unreadFolder()
+                    .ifPresent(folder -> warnings.warn(settings.path() + " has no files to read, but folders such as "
+                            + folder.getFileName() + "; set the option 'subfolders' to read them"));
         }
         takeListing();
     }
@@ -79,12 +104,11 @@ public final class FolderReader<T> implements Source.Reader<T> {
         // Sizes are taken before the listing: a copy that it does not show will have at least these bytes.
         Map<Cursor<T>, Long> sizes = new HashMap<>();
         for (Cursor<T> cursor : listed.keySet()) {
-            Optional<FileStat> seen = settings.follows() ? cursor.seen().again() : Optional.of(cursor.seen());
-            seen.ifPresent(file -> sizes.put(cursor, file.size()));
+            cursor.currentSize().ifPresent(size -> sizes.put(cursor, size));
         }
         boolean isDue = isScanDue();
         if (isDue) {
-            listing = Listing.of(settings.path(), names);
+            listing = new Listing(settings, names);
             takeListing();
         }
         boolean knowsCopies = isDue || !settings.follows() || listing.isCurrent();
@@ -135,23 +159,40 @@ public final class FolderReader<T> implements Source.Reader<T> {
     }
 
     /// Replaces files that have been read by those that wait.
-    private void rotate(long now) {
+    private void rotate(long now) throws IOException {
         for (Map.Entry<Cursor<T>, Long> each : new LinkedHashMap<>(listed).entrySet()) {
             Cursor<T> cursor = each.getKey();
             boolean isSilent = now - each.getValue() >= context.silence().toMillis();
             if (cursor.hasBacklog()) {
                 listed.remove(cursor);
                 listed.put(cursor, now);
-            } else if (!settings.follows() || listed.size() + waiting.size() > (isSilent ? SILENT_MAX : LISTED_MAX)) {
+                unfinished.remove(cursor);
+                continue;
+            }
+            if (cursor.hasOpenLine() && now - each.getValue() >= OPEN_LINE_MILLIS && unfinished.add(cursor)) {
+                warnings.warn("the last line of " + cursor.seen().name()
+                        + " has no line end, and is not read until it gets one");
+            }
+            if (!settings.follows() || listed.size() + waiting.size() > (isSilent ? SILENT_MAX : LISTED_MAX)) {
                 listed.remove(cursor);
+                cursor.close();
             }
         }
+        unfinished.retainAll(listed.keySet());
         while (listed.size() < LISTED_MAX && !waiting.isEmpty()) {
             Cursor<T> cursor = waiting.removeFirst();
             listed.put(cursor, now);
             boolean getsSizeNextRound = settings.follows() && listing.files().size() <= SMALL_FOLDER;
             if (!getsSizeNextRound && !tracker.isCopied(cursor)) {
-                cursor.allow(cursor.seen().size());
+                cursor.allow(cursor.listedSize());
+            }
+        }
+        int closed = listed.size() - OPEN_MAX;
+        for (Cursor<T> cursor : listed.keySet()) {
+            if (closed-- <= 0) {
+                cursor.keepOpen();
+            } else if (!cursor.hasBacklog()) {
+                cursor.close();
             }
         }
     }
@@ -170,6 +211,11 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     @Override
     public byte[] position() {
-        return tracker.position(listed::containsKey);
+        return tracker.position(listed::containsKey, millis.getAsLong());
+    }
+
+    @Override
+    public void close() throws IOException {
+        tracker.close();
     }
 }

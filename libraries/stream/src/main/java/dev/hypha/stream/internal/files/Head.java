@@ -24,16 +24,26 @@ import java.util.stream.Stream;
 record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decoder, Optional<String> refusal) {
     /// Reads the head, if the file has a whole one.
     static <T> Optional<Head<T>> of(OpenFile file, FileSettings settings, FileFormat<T> format) throws IOException {
-        long size = file.size();
+
         for (int length = 1024; ; length *= 8) {
-            byte[] bytes = file.read(0, Math.min(size, length));
+            byte[] bytes = file.read(0, length);
             boolean isFull = bytes.length >= Lines.LENGTH_MAX;
-            boolean isAtEnd = size <= length || bytes.length < length;
+            boolean isAtEnd = bytes.length < length;
             try {
-                Optional<Head<T>> head =
-                        parse(bytes, isFull || (isAtEnd && !settings.follows()), settings.text(), format);
+                Optional<Head<T>> head = parse(
+                        bytes,
+                        isFull
+                                || (isAtEnd
+                                        && (!settings.follows()
+                                                || (file instanceof GzipFile packed && !packed.isCutOff()))),
+                        settings.text(),
+                        format);
                 if (head.isEmpty() && isFull) {
                     return Optional.of(refused(bytes, "the file has no data in its first 4 MiB; remove its top"));
+                } else if (head.isEmpty()
+                        && file instanceof GzipFile packed
+                        && packed.damage().isPresent()) {
+                    return Optional.of(refused(bytes, "the file is damaged"));
                 } else if (head.isPresent() || isAtEnd) {
                     return head;
                 }
@@ -84,7 +94,7 @@ record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decode
     }
 
     /// Leaves out blanks at the end, which may still be added to a line that was taken as whole.
-    private static long hashOf(byte[] bytes, int end) {
+    static long hashOf(byte[] bytes, int end) {
         int length = end;
         while (length > 0 && (bytes[length - 1] & 0xFF) <= ' ') {
             length--;

@@ -10,7 +10,7 @@ final class LineCounter {
     private long line = 1;
     private int last;
 
-    /// The number of the line that begins at an offset. Offsets must not go back.
+    /// The number of the line that begins at an offset. An earlier offset than before only counts nothing more.
     long lineAt(long offset, OpenFile file, Lines lines) throws IOException {
         while (counted < offset) {
             long to = Math.min(offset, counted + CHUNK);

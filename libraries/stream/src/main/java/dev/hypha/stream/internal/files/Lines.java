@@ -38,16 +38,6 @@ public final class Lines {
         return encoding.canEncode() && new String("\n".getBytes(encoding), UTF_8).contains("\n");
     }
 
-    /// The length of the byte order mark at the start of some UTF-8, or 0.
-    public static int markLength(byte[] bytes, int from, int length) {
-        return length >= 3
-                        && bytes[from] == (byte) 0xEF
-                        && bytes[from + 1] == (byte) 0xBB
-                        && bytes[from + 2] == (byte) 0xBF
-                ? 3
-                : 0;
-    }
-
     int unit(byte[] bytes, int at) {
         int unit = 0;
         for (int each = 0; each < width; each++) {

@@ -1,30 +1,51 @@
 package dev.hypha.stream.internal.files;
 
-import dev.hypha.stream.StreamException;
-import dev.hypha.stream.internal.data.ByteReader;
-import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.spi.Source;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/// How far a file has been read, and how it is recognized. It is stored in 6 to 9 bytes for files up to 128 MiB.
+/// How far a file has been read, and how it is recognized. [Marks] stores it.
 ///
 /// @param group 20 bits of the hash of the file's [Head], which choose the worker
-/// @param check a checksum of that hash and the bytes before the offset
-/// @param isInLongLine whether the offset is within a line that was reported as too long
+/// @param check a checksum of that hash and the last bytes before the offset
+/// @param isInLongLine whether the offset is within a line whose rest is passed over
 /// @param isListed whether the file was a partition at the checkpoint
-record Mark(int group, long offset, int check, boolean isInLongLine, boolean isListed) {
+record Mark(int group, long offset, int check, boolean isInLongLine, boolean isListed, FileId id, Details details) {
     static final int SPAN = 4096;
     private static final int GROUP_BITS = 20;
-    private static final int VERSION = 1;
+    private static final int EARLY_BYTES = 1024;
 
-    /// The mark of an offset between two lines.
-    static Mark at(int group, long offset, int check) {
-        return new Mark(group, offset, check, false, false);
+    /// What only some marks need.
+    ///
+    /// @param sum the [Checksum] of all bytes before the offset
+    /// @param early a hash of the first KiB below the head, or 0
+    /// @param packed a hash of the size of a compressed file that has been read to its end, or 0
+    /// @param goneHours for how long the file has been missing, rounded up
+    record Details(long sum, int early, int packed, int goneHours) {
+        static final Details NONE = new Details(Checksum.UNKNOWN, 0, 0, 0);
+
+        /// Reduces a number to 16 bits that are not all 0.
+        static int hashOf(long number) {
+            return 1 + Math.floorMod(number, 0xFFFF);
+        }
+    }
+
+    /// The mark of an offset in a file. Its sum is left unknown if that would take long.
+    static Mark at(Head<?> head, FileId id, OpenFile file, long offset) throws IOException {
+        long sum = offset <= SPAN + head.end() ? Checksum.of(file, 0, offset) : Checksum.UNKNOWN;
+        Lines lines = head.lines();
+        byte[] before = file.before(offset);
+        boolean isInLine = offset > head.start()
+                && before.length >= lines.width
+                && lines.end(before, before.length - lines.width, before.length) == before.length;
+        return new Mark(
+                groupOf(head.hash()),
+                offset,
+                checkOf(head.hash(), before, before.length),
+                isInLine,
+                false,
+                id,
+                new Details(sum, 0, 0, 0));
     }
 
     static int groupOf(long hash) {
@@ -47,41 +68,51 @@ record Mark(int group, long offset, int check, boolean isInLongLine, boolean isL
         return checkOf(hash, bytes, bytes.length);
     }
 
+    /// The hash for [Details#early], or 0 if the file is shorter than that needs.
+    static int earlyOf(Head<?> head, OpenFile file, long size) throws IOException {
+        long end = (long) head.end() + EARLY_BYTES;
+        return size < end ? 0 : Details.hashOf(Checksum.of(file, head.end(), end));
+    }
+
+    /// Whether the check covers all that was read.
+    boolean isShort() {
+        return offset <= SPAN;
+    }
+
+    /// The mark after some more bytes.
+    ///
+    /// @param bytes begin up to [#SPAN] before the offset
+    /// @param from the position of the offset in them
+    Mark after(long hash, byte[] bytes, int from, int to, boolean isInLine) {
+        return new Mark(group, offset + to - from, checkOf(hash, bytes, to), isInLine, false, id, details)
+                .withSum(Checksum.extended(details.sum, bytes, from, to));
+    }
+
     Mark listed(boolean listed) {
-        return new Mark(group, offset, check, isInLongLine, listed);
+        return new Mark(group, offset, check, isInLongLine, listed, id, details);
     }
 
-    /// Writes marks in the order of their groups. The few that have flags follow a negative number.
-    static byte[] write(Stream<Mark> marks) {
-        ByteWriter out = new ByteWriter().octet(VERSION);
-        long group = 0;
-        for (Mark mark : marks.sorted(Comparator.comparingInt(Mark::group)).toList()) {
-            int flags = (mark.isInLongLine ? 1 : 0) | (mark.isListed ? 2 : 0);
-            if (flags != 0) {
-                out.number(-flags);
-            }
-            out.number(mark.group - group).number(mark.offset).fixed(mark.check);
-            group = mark.group;
-        }
-        return out.take();
+    Mark of(FileId file) {
+        return new Mark(group, offset, check, isInLongLine, isListed, file, details);
     }
 
-    static List<Mark> read(byte[] position) {
-        ByteReader in = new ByteReader(position);
-        int version = in.octet();
-        if (version != VERSION) {
-            throw new StreamException(
-                    StreamException.Kind.STATE,
-                    "the positions of files have the format " + version + "; resume with the release that wrote them");
-        }
-        List<Mark> marks = new ArrayList<>();
-        int group = 0;
-        while (in.hasMore()) {
-            long first = in.number();
-            long flags = Math.max(0, -first);
-            group += Math.toIntExact(first < 0 ? in.number() : first);
-            marks.add(new Mark(group, in.number(), in.fixed(), (flags & 1) != 0, (flags & 2) != 0));
-        }
-        return marks;
+    Mark with(Details other) {
+        return new Mark(group, offset, check, isInLongLine, isListed, id, other);
+    }
+
+    Mark withSum(long sum) {
+        return with(new Details(sum, details.early, details.packed, details.goneHours));
+    }
+
+    Mark withEarly(int early) {
+        return with(new Details(details.sum, early, details.packed, details.goneHours));
+    }
+
+    Mark withPacked(int packed) {
+        return with(new Details(details.sum, details.early, packed, details.goneHours));
+    }
+
+    Mark goneFor(int hours) {
+        return with(new Details(details.sum, details.early, details.packed, hours));
     }
 }

@@ -13,21 +13,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/// Runs a [ProcessFunction]. The state of a key is read and written once in a round, however many events it has.
+/// Runs a [ProcessFunction]. The state of a key is read and written once in a round, however many events it has, unless
+/// they are put in order.
 public final class ProcessOperator extends KeyedOperator {
     /// A step that runs a function.
+    ///
+    /// @param isInOrder whether each event waits until event time has passed it
+    /// @param lifetime for how many milliseconds a state outlasts its last update, or 0 for ever
     public record Definition(
             KeySelector key,
             Codec events,
             Codec state,
             Class<?> results,
             boolean isTimed,
+            boolean isInOrder,
+            long lifetime,
             ProcessFunction<Object, Object, Object, Object> function)
             implements KeyedOperator.Blueprint {
         @Override
         public Shape shape() {
-            return new Shape().withKey(key.codec()).with("state", state);
+            Shape shape = new Shape().withKey(key.codec()).with("state", state);
+            // Only a step with the same options handles what these leave in the state.
+            if (isInOrder) {
+                shape.with("waiting event", events);
+            }
+            return lifetime == 0 ? shape : shape.with("expiry", "on");
         }
 
         @Override
@@ -38,11 +50,18 @@ public final class ProcessOperator extends KeyedOperator {
 
     private final Definition definition;
     private final Timers timers;
+    private final Timers waiting;
+    private final Optional<Expiry> expiry;
+    private final ByteWriter scratch = new ByteWriter();
 
     private ProcessOperator(StepContext context, Definition definition) {
         super(context);
         this.definition = definition;
         this.timers = new Timers(context);
+        this.waiting = new Timers(context, 'w');
+        this.expiry = Optional.of(definition.lifetime)
+                .filter(lifetime -> lifetime > 0)
+                .map(lifetime -> new Expiry(context, lifetime));
     }
 
     @Override
@@ -54,39 +73,78 @@ public final class ProcessOperator extends KeyedOperator {
                     .key
                     .mail(keys[row], context)
                     .number(definition.isTimed ? batch.times()[row] : context.now());
-            definition.events.write(batch.rows()[row], mail);
+            definition.events.write(batch.rows()[row], definition.isInOrder ? scratch : mail);
+            if (definition.isInOrder) {
+                mail.drain(scratch);
+            }
         }
     }
 
     @Override
     public void receive(List<ByteReader> mail) {
+        if (definition.isInOrder) {
+            keep(mail);
+            return;
+        }
         Map<ByteBuffer, KeyContext> byKey = new HashMap<>();
         for (ByteReader in : mail) {
             while (in.hasMore()) {
                 byte[] key = in.block();
                 KeyContext current =
                         byKey.computeIfAbsent(ByteBuffer.wrap(key), _ -> new KeyContext(key, Long.MAX_VALUE));
-                current.time = in.number();
+                current.moveTo(in.number());
                 definition.function.onEvent(definition.events.read(in), current);
             }
         }
         byKey.values().forEach(KeyContext::save);
     }
 
+    private void keep(List<ByteReader> mail) {
+        int arrival = 0;
+        for (ByteReader in : mail) {
+            while (in.hasMore()) {
+                byte[] key = in.block();
+                waiting.set(
+                        in.number(),
+                        scratch.sortable(context.round()).fixed(arrival++).take(),
+                        key,
+                        in.block());
+            }
+        }
+    }
+
     @Override
     public boolean fire() {
-        long lastTimer = eventTime() == Long.MAX_VALUE ? context.latestEvent() : Long.MAX_VALUE;
-        return timers.fire(eventTime(), (time, key, _) -> {
-            KeyContext current = new KeyContext(key, lastTimer);
-            current.time = time;
-            definition.function.onTimer(current);
-            current.save();
-        });
+        // Events go before the timers of their millisecond, and each may set or cancel any timer.
+        for (OptionalLong event = waiting.firstDue(eventTime());
+                event.isPresent();
+                event = waiting.firstDue(eventTime())) {
+            if (!timers.fire(event.getAsLong(), this::onTimer) || !waiting.fireFirst(eventTime(), this::onEvent)) {
+                return false;
+            }
+        }
+        return timers.fire(eventTime(), this::onTimer)
+                && expiry.map(states -> states.fire(eventTime())).orElse(true);
+    }
+
+    private void onEvent(long time, byte[] key, byte[] event) {
+        KeyContext current = new KeyContext(key, Long.MAX_VALUE);
+        current.moveTo(time);
+        definition.function.onEvent(definition.events.read(context.reader(event)), current);
+        current.save();
+    }
+
+    private void onTimer(long time, byte[] key, byte[] unusedContent) {
+        KeyContext current =
+                new KeyContext(key, eventTime() == Long.MAX_VALUE ? context.latestEvent() : Long.MAX_VALUE);
+        current.moveTo(time);
+        definition.function.onTimer(current);
+        current.save();
     }
 
     @Override
     public long nextDue() {
-        return timers.nextDue();
+        return definition.isInOrder ? Math.min(waiting.nextDue(), timers.nextDue()) : timers.nextDue();
     }
 
     /// Takes `Instant.MAX` as the last millisecond.
@@ -101,12 +159,22 @@ public final class ProcessOperator extends KeyedOperator {
         private Optional<Object> state;
         private boolean isChanged;
         private long time;
+        private long end;
 
         KeyContext(byte[] key, long lastTimer) {
             this.key = key;
             this.stored = StoredKeys.ofValue(context, key);
             this.lastTimer = lastTimer;
             this.state = context.store().get(stored).map(context::reader).map(definition.state::read);
+            this.end = expiry.map(states -> states.endOf(key)).orElse(Long.MAX_VALUE);
+        }
+
+        /// A state ends by the times of events too, so that a backlog gives the results of a job that keeps up.
+        void moveTo(long next) {
+            time = next;
+            if (time > end && state.isPresent()) {
+                clear();
+            }
         }
 
         void save() {
@@ -114,6 +182,7 @@ public final class ProcessOperator extends KeyedOperator {
                 state.ifPresentOrElse(
                         value -> context.store().put(stored, definition.state.encode(value)),
                         () -> context.store().delete(stored));
+                expiry.filter(_ -> state.isPresent()).ifPresent(states -> states.store(key, end));
             }
         }
 
@@ -135,6 +204,7 @@ public final class ProcessOperator extends KeyedOperator {
         @Override
         public void update(Object value) {
             state = Optional.of(value);
+            expiry.ifPresent(states -> end = states.extended(end, time));
             isChanged = true;
         }
 

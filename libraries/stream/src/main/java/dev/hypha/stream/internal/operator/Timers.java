@@ -4,10 +4,11 @@ import dev.hypha.stream.internal.data.ByteReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The timers of a step, in its state. A timer fires when event time has passed it.
 final class Timers {
-    private static final char SECTION = 't';
+
     private static final byte[] NOTHING = {};
 
     /// Handles a timer.
@@ -17,19 +18,26 @@ final class Timers {
     }
 
     private final StepContext context;
+    private final char section;
     private final byte[] end;
 
     /// No timer is stored before this key. Searches begin here, so that RocksDB does not pass deleted timers again.
     private byte[] cursor;
 
     Timers(StepContext context) {
+        this(context, 't');
+    }
+
+    /// Timers in a section of their own, for a step that has several kinds.
+    Timers(StepContext context, char section) {
+        this.section = section;
         this.context = context;
-        this.cursor = context.key(SECTION).take();
-        this.end = context.key((char) (SECTION + 1)).take();
+        this.cursor = context.key(section).take();
+        this.end = context.key((char) (section + 1)).take();
     }
 
     private byte[] stored(long time, byte[] order, byte[] key) {
-        return context.key(SECTION)
+        return context.key(section)
                 .sortable(time)
                 .block(order)
                 .block(key)
@@ -71,10 +79,33 @@ final class Timers {
 
     /// See [KeyedOperator#fire].
     boolean fire(long eventTime, Handler handler) {
-        for (var timer = first(); timer.isPresent(); timer = first()) {
+        return fire(eventTime, handler, Integer.MAX_VALUE);
+    }
+
+    /// Fires the first timer if it is due, and returns false if the round has no room for that.
+    boolean fireFirst(long eventTime, Handler handler) {
+        return fire(eventTime, handler, 1);
+    }
+
+    /// The time of the first timer that is due.
+    OptionalLong firstDue(long eventTime) {
+        return first().stream()
+                .mapToLong(timer -> StoredKeys.afterSection(timer.getKey()).sortable())
+                .filter(time -> isDue(time, eventTime))
+                .findAny();
+    }
+
+    /// At the end of the input, all are.
+    private static boolean isDue(long time, long eventTime) {
+        return time < eventTime || eventTime == Long.MAX_VALUE;
+    }
+
+    private boolean fire(long eventTime, Handler handler, int count) {
+        int left = count;
+        for (var timer = first(); timer.isPresent() && left-- > 0; timer = first()) {
             ByteReader in = StoredKeys.afterSection(timer.get().getKey());
             long time = in.sortable();
-            if (time >= eventTime && eventTime != Long.MAX_VALUE) {
+            if (!isDue(time, eventTime)) {
                 break;
             } else if (!context.hasRoom()) {
                 return false;

@@ -2,7 +2,6 @@ package dev.hypha.stream.internal.operator;
 
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Batch;
-import dev.hypha.stream.internal.files.values.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.ToLongFunction;
@@ -19,6 +18,7 @@ public final class Timing implements Operator {
     static final long TIME_MAX = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
     private static final long TIME_MIN = Instant.parse("0000-01-01T00:00:00Z").toEpochMilli();
+    private static final long SECONDS_OF_2001 = 1_000_000_000;
     private static final long WARNING_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(Timing.class);
 
@@ -62,7 +62,10 @@ public final class Timing implements Operator {
     }
 
     private void begin(long first) {
-        if (hasRealClock && suspectsSeconds && Times.isPresent(first) && first <= (context.now() + AHEAD_MAX) / 1000) {
+        if (hasRealClock
+                && suspectsSeconds
+                && first >= SECONDS_OF_2001
+                && first <= (context.now() + AHEAD_MAX) / 1000) {
             throw refusal(
                     first,
                     "which as seconds would be " + Instant.ofEpochSecond(first)

@@ -13,10 +13,12 @@ import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -28,6 +30,7 @@ public final class Plan {
 
     private final List<Step> steps = new ArrayList<>();
     private final List<InputRules> inputs = new ArrayList<>();
+    private final Set<Integer> tables = new HashSet<>();
     private final Map<String, Source<?>> sources = new TreeMap<>();
     private final Map<String, Sink<?>> sinks = new TreeMap<>();
 
@@ -69,7 +72,23 @@ public final class Plan {
     }
 
     public Source<Object> source(Step input) {
-        return Erasure.of(Objects.requireNonNull(sources.get(input.name())));
+        Source<Object> source = Erasure.of(Objects.requireNonNull(sources.get(input.name())));
+        return onlyFeedsTables(input) ? source.asTable() : source;
+    }
+
+    /// Notes a step whose events are the rows of a joined table without times.
+    public void table(Step rows) {
+        tables.add(rows.index());
+    }
+
+    private boolean onlyFeedsTables(Step step) {
+        List<Step> readers = steps.stream()
+                .filter(other -> other.inputs().contains(step.index()) && !(other.work() instanceof Step.Aside))
+                .toList();
+        return tables.contains(step.index())
+                || (!readers.isEmpty()
+                        && readers.stream()
+                                .allMatch(other -> other.work() instanceof Step.Transform && onlyFeedsTables(other)));
     }
 
     public Sink<Object> sink(Step output) {

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /// Reads dates and times by an [EventFormat]. Thread safe.
-public final class Times {
+final class Times {
     private static final String COMMON = "0000-00-00T00:00:00.000000000";
     private static final int SECONDS_END = 19;
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,19}");
@@ -49,26 +49,17 @@ public final class Times {
     }
 
     /// A formatter that refuses the 30th of February, and needs no era for `yyyy`.
-    ///
-    /// @throws IllegalArgumentException if the text is no pattern
-    public static DateTimeFormatter formatter(String pattern) {
-        try {
-            return new DateTimeFormatterBuilder()
-                    .parseCaseInsensitive()
-                    .appendPattern(pattern)
-                    .parseDefaulting(ChronoField.ERA, 1)
-                    .toFormatter(Locale.ENGLISH)
-                    .withResolverStyle(ResolverStyle.STRICT);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the time-pattern must be one such as dd.MM.yyyy HH:mm:ss, was '" + pattern + "': "
-                            + e.getMessage(),
-                    e);
-        }
+    private static DateTimeFormatter formatter(String pattern) {
+        return new DateTimeFormatterBuilder()
+                .parseCaseInsensitive()
+                .appendPattern(pattern)
+                .parseDefaulting(ChronoField.ERA, 1)
+                .toFormatter(Locale.ENGLISH)
+                .withResolverStyle(ResolverStyle.STRICT);
     }
 
     /// Whether a number of seconds since 1970 is a time of this century.
-    public static boolean isPresent(long seconds) {
+    private static boolean isPresent(long seconds) {
         return seconds >= PRESENT_FROM && seconds < PRESENT_TO;
     }
 
