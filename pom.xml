@@ -78,12 +78,13 @@
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
     <argLine>--enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
-    <!-- Tests with this tag belong to ./hypha trial and .ci/coverage; -DexcludedGroups=none runs them too. -->
+    <!-- Tests with this tag belong to ./hypha trial; -DexcludedGroups=none runs them too. -->
     <excludedGroups>long</excludedGroups>
     <!-- Set by the profile coverage. -->
     <test.agent/>
-    <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free or hot code clear this. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
+    <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
+         clear this. The last option prefers the serial collector, unless the user chooses another. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine</test.jit>
 
     <!-- Which versions resolve and why: a newer one is not always complete on Central. -->
     <archunit.version>1.5.1</archunit.version>

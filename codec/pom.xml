@@ -14,11 +14,6 @@
   <name>Hypha :: codec</name>
   <description>Values to bytes and back</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

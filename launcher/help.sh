@@ -117,12 +117,13 @@ END
 
 usage_trial() {
     cat <<'END'
-Usage: ./hypha trial [--seed N] [SCENARIO]
+Usage: ./hypha trial [--short] [--seed N] [SCENARIO]
 
 Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
 if one fails. It also runs the tests that are too long for the build. All together take about an hour, on a machine that
 does nothing else.
 
+  --short         runs the short forms, and judges no times (a quarter of an hour)
   --seed N        decides the random faults and operations (default 1)
 
   linearizable    five minutes of reads and writes under SIGSTOP and SIGKILL, by ReadIndex and by lease

@@ -14,11 +14,6 @@
   <name>Hypha :: observability</name>
   <description>Metrics and traces of nodes, for OpenTelemetry and others</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

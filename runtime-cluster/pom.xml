@@ -14,11 +14,6 @@
   <name>Hypha :: runtime-cluster</name>
   <description>A node among others: discovery, membership, failover</description>
 
-  <properties>
-    <!-- Cryptography is several times slower without the optimizing compiler. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

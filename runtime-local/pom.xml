@@ -14,11 +14,6 @@
   <name>Hypha :: runtime-local</name>
   <description>One or more logical nodes in this JVM</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

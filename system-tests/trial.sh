@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# What `./hypha trial` does: runs the scenarios whose names begin with $2, or all, with the seed $1. A failed scenario
-# does not stop the others, and the last lines say how each has ended.
+# What `./hypha trial` does: runs the scenarios whose names begin with $2, or all, with the seed $1, and at full length
+# if $3 is true. A failed scenario does not stop the others, and the last lines say how each has ended.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -8,8 +8,8 @@ reports() { find . -path '*/target/surefire-reports/TEST-*.xml' "$@"; }
 
 reports -delete
 status=0
-./mvnw -B -q -T1 -Dquick verify -Dgroups='trial | long' -DexcludedGroups=none \
-    -Dhypha.trial=true -Dhypha.test.seed="$1" -Dtest="*Test#$2*" \
+./mvnw -B -q -T1 -Dquick verify -Dgroups='trial | long' -DexcludedGroups=none -Dtest.jit= \
+    -Dhypha.trial="$3" -Dhypha.test.seed="$1" -Dtest="*Test#$2*" \
     -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || status=$?
 
 reports -exec cat {} + | awk -v build="$status" '

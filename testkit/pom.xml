@@ -14,11 +14,6 @@
   <name>Hypha :: testkit</name>
   <description>Contract suites and fault injection, for us and for users</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>
@@ -113,7 +108,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>multicast</excludedGroups>
+              <excludedGroups>multicast,${excludedGroups}</excludedGroups>
             </configuration>
           </execution>
           <execution>

@@ -17,11 +17,7 @@
 
   <properties>
     <!-- As ./hypha and the worker processes run. -->
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-    <!-- These tests wait for processes and time-outs about half of the time. -->
-    <forkCount>2</forkCount>
-    <!-- So the longest test does not begin last. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
   </properties>
 
   <dependencies>

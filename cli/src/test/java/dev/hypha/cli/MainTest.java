@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +185,7 @@ class MainTest {
     }
 
     @Test
+    @Tag("long")
     void keysAreEncryptedWithWhatIsTypedOrInAFile() {
         typed = Optional.of("correct horse");
         succeed("ca init --encrypt");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import picocli.CommandLine;
 
 /// A graph job runs on nodes of a released version and of the current one. It continues when either of them leaves.
 @Timeout(300)
+@Tag("long")
 class JobHandoverTest {
     private static final int VERTICES = 100;
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster is upgraded node by node, as `docs/operations.md` describes, while clients of both versions call it.
 @Timeout(300)
+@Tag("long")
 class RollingUpgradeTest {
     private static final int NODES = 3;
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,6 +77,7 @@ class BillingTest {
     }
 
     @Test
+    @Tag("long")
     void billsAreRightWhileAWorkerIsKilledAndAllAreUpgradedAndTakenBack() throws Exception {
         Program samples = Program.of(Samples.class).with(classesIn(folder.resolve("my checkout")));
         String said = run(samples, "--folder", folder.toString(), "--kill", "--upgrade");

@@ -118,6 +118,7 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("long")
     void allScreensWorkBehindAProxyInBothColoursAndOnAPhone() throws Exception {
         spawnShop();
         Coordination coordination = Coordination.of(client);
@@ -161,6 +162,7 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("long")
     void aStoppedWorkerIsNamedAndReturnsWithoutAReload() throws Exception {
         for (String node : List.of("worker-1", "worker-2")) {
             spawned.add(client.spawn(ShopCalls.inventory(900)
@@ -172,6 +174,7 @@ class BrowserTest {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("long")
     void aKilledGraphWorkerIsShownAsTheCommandLineShowsIt() throws Exception {
         JsonNode shown =
                 Curl.JSON.readTree(run("recovery", curl.get("/dev").get("job").asText())

@@ -26,6 +26,7 @@ class LargeClusterTest {
 
     /// As `./hypha simulate` does with a thousand.
     @Test
+    @Tag("long")
     void hundredsSplitAndComeTogether() {
         LargeClusterTrial trial = new LargeClusterTrial(400, Seeds.FIRST, System.out::println);
         trial.joinAtOnce();

@@ -25,12 +25,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The sample job as a user runs it: three processes, a real graph, and one of the processes is killed.
 @Timeout(300)
+@Tag("long")
 class JobOnProcessesTest {
     private static final Path SAMPLES =
             Path.of("..", "samples", "jobs").toAbsolutePath().normalize();

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /// Processes are paused and killed.
 @Tag("trial")
+@Tag("long")
 class ProcessFaultsTrialTest extends ThreeProcesses {
 
     @Test
@@ -116,7 +117,6 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
-    @Tag("long")
     void heldLockSurvivesKilledLeaders() throws Exception {
         try (Hold hold = client.lock("survivor", Duration.ofSeconds(size(20, 10)), MINUTE)) {
             for (int i = 0; i < size(1, 10); i++) {
@@ -128,7 +128,6 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
-    @Tag("long")
     void noQuorumFailsCallsAndEndsHolds() throws Exception {
         List<String> followers = followers();
         CountDownLatch lost = new CountDownLatch(1);
@@ -160,7 +159,6 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
     }
 
     @Test
-    @Tag("long")
     void incrementsCountOnce() throws Exception {
         Registers<Long> counts = client.registers("once", Long.class);
         int total = size(200, 10_000);

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills of jobs and of the broker, and silent partitions. `-Dhypha.trial=true` runs the full length, and judges times.
 @Timeout(240)
 @Tag("trial")
+@Tag("long")
 class KafkaTrialTest {
     private static final int PARTITIONS = 4;
 
@@ -126,6 +127,7 @@ class KafkaTrialTest {
         return (in, out) -> {
             var views = in.events("in", View.class, KafkaSource.of(broker.cluster, input))
                     .leftOutAfter(silence)
+                    .withClock()
                     .timedBy(View::at, Duration.ZERO);
             views.keyBy(String.class, View::page)
                     .window(Windows.tumbling(Duration.ofSeconds(1)))
@@ -138,7 +140,6 @@ class KafkaTrialTest {
     }
 
     @Test
-    @Tag("long")
     void kafkaBrokerAway() throws Exception {
         Duration timeout = Duration.ofSeconds(Broker.IS_TRIAL ? 30 : 3);
         CountDownLatch killed = new CountDownLatch(1);
