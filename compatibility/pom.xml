@@ -16,6 +16,8 @@
 
   <properties>
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
+    <!-- These tests end the build, and wait for JVMs to start. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <!-- All artifacts that were ever released: what is missing here is missing for users. -->

@@ -26,6 +26,7 @@ import org.opentest4j.TestAbortedException;
 /// Real multicast on the loopback interface: every node of a test is a discovery of its own.
 @Tag("multicast")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class MdnsDiscoveryTest extends DiscoveryContract {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final Queue<Thread> CLOSING = new ConcurrentLinkedQueue<>();

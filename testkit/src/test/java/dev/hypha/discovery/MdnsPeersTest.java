@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("multicast")
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
+@Tag("long")
 class MdnsPeersTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

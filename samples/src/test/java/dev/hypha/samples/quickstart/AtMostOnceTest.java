@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Shards that must not run twice, while one of three worker processes is killed.
 @Timeout(180)
+@Tag("long")
 class AtMostOnceTest {
     private static final int SHARD_BYTES = 1024;
     private static final int SHARDS = 400;

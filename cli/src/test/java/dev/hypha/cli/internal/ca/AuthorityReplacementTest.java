@@ -35,6 +35,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// shut
 /// out before stays out at every step.
 @Timeout(600)
+@Tag("long")
 class AuthorityReplacementTest {
     private static final List<String> JOINED = List.of("worker-1", "worker-2");
     private static final List<String> ISSUED = List.of("worker-3", "caller");
