@@ -123,7 +123,7 @@ Runs fault scenarios at full length and with default settings, prints each measu
 if one fails. It also runs the tests that are too long for the build. All together take about an hour, on a machine that
 does nothing else.
 
-  --short         runs the short forms, and judges no times (a quarter of an hour)
+  --short         runs the short forms, and judges no times 
   --seed N        decides the random faults and operations (default 1)
 
   linearizable    five minutes of reads and writes under SIGSTOP and SIGKILL, by ReadIndex and by lease

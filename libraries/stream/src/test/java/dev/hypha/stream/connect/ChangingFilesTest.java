@@ -166,6 +166,14 @@ class ChangingFilesTest {
     }
 
     @Test
+    void aNewLogIsNoCopyOfTheRotatedOneThatBeginsAlike() throws IOException {
+        write("log.1", lines(0, 10));
+        readers.drain();
+        write("log", lines(0, 1));
+        assertEquals(11, readers.drain().events.size());
+    }
+
+    @Test
     void aFileThatLeavesTheFolderIsReadToItsEnd() throws IOException {
         Path log = write("log", lines(0, 10));
         readers.drain();

@@ -75,7 +75,10 @@ final class CopyDetector {
     Optional<Cursor<?>> namedOriginal(FileStat seen, long hash, OpenFile file) throws IOException {
         for (Cursor<?> original : candidates(hash)) {
             String name = original.seen().below();
-            if ((isNamedAfter(seen.below(), name) || isNamedAfter(name, seen.below())) && repeats(file, original)) {
+            // A new log is no copy of the rotated one, though it has only their common first line so far.
+            boolean isNamed = isNamedAfter(seen.below(), name)
+                    || (isNamedAfter(name, seen.below()) && file.size() >= original.listedSize());
+            if (isNamed && repeats(file, original).orElse(false)) {
                 return Optional.of(original);
             }
         }
@@ -105,18 +108,21 @@ final class CopyDetector {
         return some;
     }
 
-    /// A compressed file is not unpacked for this: its head is enough.
+    /// Also true if that cannot be told; the next scan decides then. A compressed file is not unpacked for this.
     private static boolean mayRepeat(OpenFile file, Cursor<?> cursor) throws IOException {
-        return file instanceof GzipFile || cursor.isPacked() || repeats(file, cursor);
+        return file instanceof GzipFile
+                || cursor.isPacked()
+                || repeats(file, cursor).orElse(true);
     }
 
-    /// Also true if the original has been truncated or moved since the listing; the next scan decides then.
-    private static boolean repeats(OpenFile file, Cursor<?> cursor) throws IOException {
+    /// Returns nothing if the original has been truncated or moved since the listing.
+    private static Optional<Boolean> repeats(OpenFile file, Cursor<?> cursor) throws IOException {
         try (OpenFile original = cursor.seen().open()) {
             long common = Math.min(file.size(), original.size());
-            return Arrays.equals(file.before(common), original.before(common)) || !cursor.continuesIn(original);
+            boolean isEqual = Arrays.equals(file.before(common), original.before(common));
+            return cursor.continuesIn(original) ? Optional.of(isEqual) : Optional.empty();
         } catch (NoSuchFileException e) {
-            return true;
+            return Optional.empty();
         }
     }
 }

@@ -38,6 +38,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
 
     private Mark mark;
     private @Nullable String id;
+    private long nextTurn = Long.MIN_VALUE;
 
     /// The size that the file is known to have.
     private long expected;
@@ -72,6 +73,13 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
 
     boolean isPacked() {
         return isPacked;
+    }
+
+    /// Returns true at most once in a period.
+    boolean takesTurn(long now, long period) {
+        boolean isDue = now >= nextTurn;
+        nextTurn = isDue ? now + period : nextTurn;
+        return isDue;
     }
 
     /// Whether the file ends with a line that waits for its line end.

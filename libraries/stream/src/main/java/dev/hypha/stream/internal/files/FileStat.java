@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,7 +21,14 @@ import java.util.stream.IntStream;
 /// @param created empty if the file system does not keep it
 /// @param isWanted whether its name is one that the source reads
 record FileStat(
-        Path path, Object key, long size, long stamp, String below, Optional<Instant> created, boolean isWanted) {
+        Path path,
+        Object key,
+        long size,
+        long stamp,
+        FileTime modified,
+        String below,
+        Optional<Instant> created,
+        boolean isWanted) {
     /// Clocks of file systems are coarse: a file that has changed this recently may change again with the same
     /// time.
     private static final long TICK_MILLIS = 50;
@@ -37,6 +45,7 @@ record FileStat(
                             key,
                             file.size(),
                             stamp(file),
+                            file.lastModifiedTime(),
                             below,
                             Optional.of(file.creationTime().toInstant()).filter(_ -> hasCreationTimes),
                             isWanted))

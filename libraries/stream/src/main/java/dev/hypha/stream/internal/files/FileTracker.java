@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 
 /// Decides from each listing which files are this worker's, and keeps a [Cursor] for each.
 final class FileTracker<T> implements Closeable {
-    /// Up to this offset, a file that grows is also searched for edits.
+    /// Up to this offset, a file that grows is also searched for edits, at most once in so many milliseconds.
     private static final long SMALL_FILE = 1 << 20;
+
+    private static final long VERIFY_MILLIS = 10_000;
 
     /// A file without a cursor. It is not opened again until it changes, or a mark of its group loses its file.
     ///
@@ -83,7 +85,7 @@ final class FileTracker<T> implements Closeable {
             boolean hasMoved = seen != null
                     && seen.isWanted()
                     && !seen.path().equals(cursor.seen().path());
-            if (seen == null || hasMoved || leaving.contains(cursor) || !confirm(cursor, seen)) {
+            if (seen == null || hasMoved || leaving.contains(cursor) || !confirm(cursor, seen, now)) {
                 boolean hasNews = seen != null && (seen.size() != cursor.seen().size() || isListed.test(cursor));
                 release(cursor, cursor.hasBacklog() || (hasMoved && hasNews), now);
             }
@@ -123,7 +125,7 @@ final class FileTracker<T> implements Closeable {
         return !settings.isTable();
     }
 
-    private boolean confirm(Cursor<T> cursor, FileStat seen) throws IOException {
+    private boolean confirm(Cursor<T> cursor, FileStat seen, long now) throws IOException {
         if (seen.equals(cursor.seen()) && !cursor.isInDoubt()) {
             return true;
         } else if (cursor.isPacked()) {
@@ -134,7 +136,10 @@ final class FileTracker<T> implements Closeable {
                 return false;
             }
             Mark mark = cursor.mark();
-            if (settings.isTable() || seen.size() <= cursor.seen().size() || mark.offset() <= SMALL_FILE) {
+            boolean mayBeEdited = seen.size() > cursor.seen().size()
+                    ? mark.offset() <= SMALL_FILE && cursor.takesTurn(now, VERIFY_MILLIS)
+                    : !seen.modified().equals(cursor.seen().modified());
+            if (mayBeEdited || settings.isTable()) {
                 mark = starts.verified(seen, file, cursor.head, mark);
             }
             cursor.confirm(seen, plain, mark);
