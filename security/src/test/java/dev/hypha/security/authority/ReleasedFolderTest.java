@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Folders that the commands of the released state `02c6289` made: an authority, an intermediate one with an
-/// encrypted
-/// key, and their members. Their keys were made for this test, and are in no use.
+/// encrypted key, and their members. Their keys were made for this test, and are in no use.
 class ReleasedFolderTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/02c6289");
     private static final Passphrase PASSPHRASE = Passphrase.of("correct horse".toCharArray());

@@ -19,8 +19,7 @@ public final class StuckServer implements AutoCloseable {
     ///
     /// @param authority whose server it is
     /// @param refusing whether it ends the handshake with whoever shows a certificate, as released servers do with
-    ///     one
-    ///     that has ended
+    ///     one that has ended
     public StuckServer(CertificateAuthority authority, boolean refusing) throws GeneralSecurityException, IOException {
         KeyPair pair = Signing.keyPair(authority.issuer().random());
         String uri = JoinClient.serverUri(authority.cluster());

@@ -27,9 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/// The project that a newcomer begins with, `samples/src/starter`, compiles, runs and passes its own test; its versions
-/// are
-/// today's, and the manual shows its files.
+/// The project that a newcomer begins with, `samples/src/starter`, compiles, runs and passes its own test; its
+/// versions are today's, and the manual shows its files.
 @Isolated("it reads what a program prints")
 class StarterTest {
     private static final Path ROOT = Path.of("..");

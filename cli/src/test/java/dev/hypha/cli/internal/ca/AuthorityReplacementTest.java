@@ -41,8 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster under load gets another authority by the commands of `docs/security.md`: no call is lost, and who was
-/// shut
-/// out before stays out at every step.
+/// shut out before stays out at every step.
 @Timeout(600)
 @Tag("long")
 class AuthorityReplacementTest {
@@ -62,8 +61,7 @@ class AuthorityReplacementTest {
     private Terminal.Server first;
 
     /// Two nodes that have joined by tokens and renew by themselves, all the time, as their certificates live for
-    /// two
-    /// minutes; a node and a client whose certificates someone issues; a client that was shut out.
+    /// two minutes; a node and a client whose certificates someone issues; a client that was shut out.
     @BeforeEach
     void start() {
         terminal = new Terminal(folder);

@@ -14,10 +14,9 @@ import java.util.function.Function;
 
 /// A sink that calls a function of the runtime for each result, at least once and in any order. Immutable.
 ///
-/// If a call is lost, times out or finds no node, it is repeated together with the other results of its round, whether
-/// or not the function is `idempotent`. A call that throws, is denied, cannot be encoded or keeps killing nodes ends
-/// the
-/// job, after the retries that the call itself asks for. Exactly once is refused.
+/// If a call is lost, times out or finds no node, it is repeated together with the other results of its round,
+/// whether or not the function is `idempotent`. A call that throws, is denied, cannot be encoded or keeps killing
+/// nodes ends the job, after the retries that the call itself asks for. Exactly once is refused.
 public final class FunctionSink<T> implements Sink<T> {
     private static final int CONCURRENCY = 16;
 

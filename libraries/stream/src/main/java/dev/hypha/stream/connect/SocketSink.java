@@ -11,9 +11,8 @@ import java.util.function.Function;
 
 /// A sink that writes lines of UTF-8 to a TCP server, over one connection for each worker. Immutable.
 ///
-/// A write that fails is repeated on a new connection. But the server confirms nothing, so results that are on their
-/// way
-/// when a connection breaks can be lost. Exactly once is refused.
+/// A write that fails is repeated on a new connection. But the server confirms nothing, so results that are on
+/// their way when a connection breaks can be lost. Exactly once is refused.
 public final class SocketSink<T> implements Sink<T> {
     private final SocketPeer peer;
     private final Function<DataType<T>, LineEncoder<T>> format;

@@ -8,10 +8,9 @@ import dev.hypha.stream.spi.Sink;
 
 /// A sink that publishes each result on the [EventBus] of its worker's node. It suits live displays. Immutable.
 ///
-/// The job hands each result to the bus at least once, but the bus stores nothing and never waits. A subscriber misses
-/// results while it is away, or more than 10,000 events or 4 MB behind, and may see some twice after a recovery. A
-/// result
-/// of more than 256 KB ends the job. Exactly once is refused.
+/// The job hands each result to the bus at least once, but the bus stores nothing and never waits. A subscriber
+/// misses results while it is away, or more than 10,000 events or 4 MB behind, and may see some twice after a
+/// recovery. A result of more than 256 KB ends the job. Exactly once is refused.
 public final class TopicSink<T> implements Sink<T> {
     private final Topic<? super T> topic;
 
