@@ -180,6 +180,9 @@ final class NodeTest {
         JoinHandle<Void> second =
                 caller.spawn(TestFunctionsCalls.sleep(60_000).on(THERE).idempotencyKey("k"));
         assertTrue(Quiet.await(Duration.ofSeconds(20), () -> worker.tasks().size() == 2));
+        assertTrue(Quiet.await(
+                Duration.ofSeconds(20),
+                () -> worker.tasks().stream().anyMatch(task -> task.state() == TaskInfo.State.RUNNING)));
         TaskId waiting = second.id();
         assertTrue(Quiet.await(
                 Duration.ofSeconds(20),
