@@ -3,6 +3,7 @@ package examples.streams;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.stream.*;
 import java.math.BigDecimal;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -18,6 +19,10 @@ public abstract class Surroundings {
     protected EventStream<View> views;
     protected EventStream<Order> orders;
     protected EventStream<Customer> customers;
+
+    protected KeyedStream<String, Result<String, Window, List<Long>>> edgesByMinute;
+
+    protected abstract dev.hypha.graph.GraphSource graphOf(Result<String, Window, List<Long>> window);
 
     public record Order(long id, long user, BigDecimal price) {}
 

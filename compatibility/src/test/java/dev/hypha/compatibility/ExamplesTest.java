@@ -100,7 +100,7 @@ class ExamplesTest {
                     "static java.util.Comparator",
                     "static org.junit.jupiter.api.Assertions")
             .map("import %s.*;"::formatted)
-            .collect(Collectors.joining(" "));
+            .collect(Collectors.joining(" ", "import dev.hypha.graph.ClusterRun; ", ""));
 
     @Test
     void theyCompile(@TempDir Path folder) throws IOException {

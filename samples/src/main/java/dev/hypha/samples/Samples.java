@@ -3,6 +3,7 @@ package dev.hypha.samples;
 import dev.hypha.samples.billing.BillingSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
+import dev.hypha.samples.stream.Auctions;
 import dev.hypha.samples.stream.Components;
 import dev.hypha.samples.stream.StreamSample;
 import dev.hypha.samples.workers.QuietLog;
@@ -30,6 +31,7 @@ public final class Samples {
                     "three workers count growing files exactly once, and one is killed twice",
                     StreamSample::main),
             new Sample("components", "a stream of edges updates the connected components of a graph", Components::main),
+            new Sample("auctions", "four queries of NEXMark: joins, ties and timers", Auctions::main),
             new Sample("quickstart", "word count on three worker processes, as hypha quickstart", Quickstart::main));
 
     private Samples() {}

@@ -1,9 +1,14 @@
 package dev.hypha.stream;
 
+import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.data.NumberKeys;
+import dev.hypha.stream.internal.operator.BackgroundOperator;
 import dev.hypha.stream.internal.operator.KeySelector;
 import dev.hypha.stream.internal.operator.TableJoinOperator;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -16,14 +21,38 @@ public final class KeyedStream<K, T> {
     final DataType<K> keyType;
     private final Function<T, K> key;
 
+    private final boolean ignoresScale;
+
     KeyedStream(EventStream<T> events, DataType<K> keyType, Function<T, K> key) {
+        this(events, keyType, key, false);
+    }
+
+    private KeyedStream(EventStream<T> events, DataType<K> keyType, Function<T, K> key, boolean ignoresScale) {
+        this.ignoresScale = ignoresScale;
         this.events = events;
         this.keyType = keyType;
         this.key = key;
     }
 
     KeySelector selector() {
-        return new KeySelector(Erasure.of(key), keyType.codec(), keyType.raw() == Long.class);
+        Codec codec = keyType.codec();
+        boolean hasDecimals = NumberKeys.has(codec, BigDecimal.class);
+        if (hasDecimals && !ignoresScale) {
+            events.plan
+                    .notes()
+                    .add("keys of the type " + keyType.raw().getSimpleName()
+                            + " tell 1.5 from 1.50; call ignoringScale() after keyBy to make them one key");
+        }
+        Function<T, ?> byValue = (hasDecimals && ignoresScale) || NumberKeys.has(codec, Double.class, Float.class)
+                ? event -> NumberKeys.of(Objects.requireNonNull(key.apply(event), KeySelector.NULL_KEY), ignoresScale)
+                : key;
+        return new KeySelector(Erasure.of(byValue), codec, keyType.raw() == Long.class);
+    }
+
+    /// Makes one key of `BigDecimal`s with the same value, such as 1.5 and 1.50, also within records. Results have the
+    /// key without trailing zeros. State that a job has stored for a key with such zeros is not moved.
+    public KeyedStream<K, T> ignoringScale() {
+        return new KeyedStream<>(events, keyType, key, true);
     }
 
     /// Divides the events of each key into windows.
@@ -68,6 +97,23 @@ public final class KeyedStream<K, T> {
         return new ProcessedStream<>(this, false, 0).process(name, state, result, function);
     }
 
+    /// Calls a slow function for each event, with a state for each key, while the stream goes on. Later steps wait
+    /// for its results, so none is late.
+    public <S, O> EventStream<O> processInBackground(
+            String name, Class<S> state, Class<O> result, BackgroundFunction<K, T, S, O> function) {
+        boolean isTimed = events.step.isTimed();
+        var definition = new BackgroundOperator.Definition(
+                selector(),
+                events.type.codec(),
+                DataType.of(state).codec(),
+                DataType.of(result).raw(),
+                isTimed,
+                Erasure.of(function));
+        // With the kind of `process`, such a step can move to the background and keep its state.
+        return new EventStream<>(
+                events.plan, events.plan.keyed("process", name, events.step, isTimed, definition), DataType.of(result));
+    }
+
     /// Lets `process` get the events and timers of each key in the order of their times, however they arrive. Each
     /// event waits until event time has passed it; a late one is passed on at once.
     public ProcessedStream<K, T> inTimeOrder() {
@@ -107,6 +153,7 @@ public final class KeyedStream<K, T> {
                 keyType,
                 either -> either.left().isPresent()
                         ? key.apply(either.left().get())
-                        : other.key.apply(either.right().orElseThrow()));
+                        : other.key.apply(either.right().orElseThrow()),
+                ignoresScale || other.ignoresScale);
     }
 }

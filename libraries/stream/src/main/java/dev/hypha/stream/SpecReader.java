@@ -17,8 +17,10 @@ import dev.hypha.stream.internal.state.MemoryState;
 import dev.hypha.stream.spi.StateStore;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 /// classes of the application.
 final class SpecReader {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final String REFUSED_TO = "refused-to";
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Options top;
@@ -121,9 +125,7 @@ final class SpecReader {
         top.map("sources")
                 .forEach((input, value) -> create("sources." + input, value, "type", StreamExtension::sources)
                         .ifPresent(source -> plan.ifPresent(it -> it.sources().put(input, source))));
-        top.map("sinks")
-                .forEach((output, value) -> create("sinks." + output, value, "type", StreamExtension::sinks)
-                        .ifPresent(sink -> plan.ifPresent(it -> it.sinks().put(output, sink))));
+        top.map("sinks").forEach((output, value) -> connect(output, value, plan));
         Optional<StateStore.Factory> state =
                 create("state", top.value("state").orElse("memory"), "type", StreamExtension::stores);
         problems.removeIf(problem -> isSubmitted && problem.contains(TypedPath.CODE));
@@ -132,6 +134,27 @@ final class SpecReader {
         }
         PlanCheck.check(plan.orElseThrow(), delivery);
         return new Parts(plan.orElseThrow(), state.orElseThrow());
+    }
+
+    private void connect(String output, Object value, Optional<Plan> plan) {
+        Object section = value;
+        if (value instanceof Map<?, ?> map) {
+            Map<String, Object> rest = new LinkedHashMap<>(Erasure.<Map<String, Object>>of(map));
+            Options options = new Options("sinks." + output, Erasure.of(map), problems::add);
+            if (rest.keySet().removeIf(key -> Options.bare(key).equals(Options.bare(REFUSED_TO)))) {
+                String folder = options.text(REFUSED_TO);
+                TypedPath.problem(folder).ifPresent(problem -> options.problem(REFUSED_TO, problem));
+                attempt("sinks." + output, () -> Path.of(folder))
+                        .ifPresent(
+                                path -> plan.ifPresent(it -> it.refusedFolders().put(output, path)));
+                if (rest.isEmpty()) { // the program has the sink
+                    return;
+                }
+            }
+            section = rest;
+        }
+        create("sinks." + output, section, "type", StreamExtension::sinks)
+                .ifPresent(sink -> plan.ifPresent(it -> it.sinks().put(output, sink)));
     }
 
     /// Creates a part from its section, or from a single word that stands for its type.

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param inputs the positions of the steps that it reads
 /// @param in the number of events that it has received
 /// @param out the number that it has passed on, or that its sink has
-/// @param aside the number that were late, or broken at an input
+/// @param aside the number that were late, broken at an input, or refused by a sink
 /// @param rate the number that it has recently received in a second
 /// @param load its recent share of the time of the worker on which it is busiest, from 0 to 1
 /// @param nextDue the event time at which its next window closes or timer fires

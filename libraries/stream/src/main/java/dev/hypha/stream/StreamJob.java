@@ -11,6 +11,7 @@ import dev.hypha.stream.internal.state.Resumption;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StateStore;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +34,7 @@ public final class StreamJob {
     private final StreamProgram program;
     private final Map<String, Source<?>> sources = new HashMap<>();
     private final Map<String, Sink<?>> sinks = new HashMap<>();
+    private final Map<String, Path> refusedFolders = new HashMap<>();
     private final Set<String> dropped = new HashSet<>();
     private String name;
     private int workers = Math.min(Partitions.COUNT, Runtime.getRuntime().availableProcessors());
@@ -72,6 +74,13 @@ public final class StreamJob {
     /// Connects a sink to an output.
     public StreamJob sink(String output, Sink<?> sink) {
         sinks.put(output, sink);
+        return this;
+    }
+
+    /// Lets the job go on when the sink of an output refuses a result, such as one that is too long for its column.
+    /// Each such result is written to a file of JSON in the folder, with the reason.
+    public StreamJob refusedTo(String output, Path folder) {
+        refusedFolders.put(output, folder);
         return this;
     }
 
@@ -141,6 +150,7 @@ public final class StreamJob {
         Plan plan = Programs.plan(program);
         plan.sources().putAll(sources);
         plan.sinks().putAll(sinks);
+        plan.refusedFolders().putAll(refusedFolders);
         PlanCheck.check(plan, delivery);
         return new Job(
                 name,

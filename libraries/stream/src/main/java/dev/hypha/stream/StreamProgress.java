@@ -86,7 +86,12 @@ public record StreamProgress(
 
     /// The number of late events, over all steps.
     public long late() {
-        return steps.stream().mapToLong(StepProgress::aside).sum() - broken();
+        return steps.stream().mapToLong(StepProgress::aside).sum() - broken() - refused();
+    }
+
+    /// The number of results that sinks have refused, and that were written aside.
+    public long refused() {
+        return ofKind("output").mapToLong(StepProgress::aside).sum();
     }
 
     private Stream<StepProgress> ofKind(String kind) {
@@ -103,6 +108,7 @@ public record StreamProgress(
                                 + String.format(Locale.ROOT, ", %,d results", published())
                                 + (late() == 0 ? "" : ", " + late() + " late")
                                 + (broken() == 0 ? "" : ", " + broken() + " broken")
+                                + (refused() == 0 ? "" : ", " + refused() + " refused")
                                 + eventTime
                                         .map(time -> ", event time " + time.truncatedTo(ChronoUnit.SECONDS))
                                         .orElse("")

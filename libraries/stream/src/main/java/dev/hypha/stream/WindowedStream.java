@@ -6,11 +6,15 @@ import dev.hypha.stream.internal.operator.Aggregation;
 import dev.hypha.stream.internal.operator.Cells;
 import dev.hypha.stream.internal.operator.DoubleCells;
 import dev.hypha.stream.internal.operator.Fold;
+import dev.hypha.stream.internal.operator.KeyedOperator;
 import dev.hypha.stream.internal.operator.LongCells;
 import dev.hypha.stream.internal.operator.ObjectCells;
+import dev.hypha.stream.internal.operator.UpdateOperator;
+import dev.hypha.stream.internal.operator.Windowing;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.Step;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +51,18 @@ public final class WindowedStream<K, T, W> {
     /// Ends the job at the first late event.
     public WindowedStream<K, T, W> failOnLate() {
         return new WindowedStream<>(keyed, windows, Optional.empty(), true);
+    }
+
+    /// Also gives results while a window is open, such as today's sales so far. The update of a key follows this long
+    /// after its value has changed, by the clock.
+    public UpdatedWindows<K, T, W> updatedEvery(Duration time) {
+        return new UpdatedWindows<>(this, 0, 0).updatedEvery(time);
+    }
+
+    /// Keeps a closed window for a span of event time, and corrects its result for each event that still comes. Only
+    /// events after that span are late.
+    public UpdatedWindows<K, T, W> correctedFor(Duration time) {
+        return new UpdatedWindows<>(this, 0, 0).correctedFor(time);
     }
 
     /// The number of events.
@@ -155,16 +171,36 @@ public final class WindowedStream<K, T, W> {
         return add(name, kind, cells, Result::new, DataType.of(Result.class, keyed.keyType, windows.type, value));
     }
 
+    <R> EventStream<Update<K, W, R>> updates(
+            String name, String kind, Supplier<Cells> cells, DataType<R> value, long period, long lateness) {
+        if (!(windows.windowing instanceof Windowing.Grid grid)) {
+            throw Plan.mistake("'" + name
+                    + "' cannot update sessions, because they grow and merge; use other windows, or process");
+        }
+        var aggregation = new Aggregation(keyed.selector().ofObjects(), grid, cells, Result::new, failsOnLate);
+        return add(
+                name,
+                "updated-" + kind,
+                false,
+                new UpdateOperator.Definition(aggregation, grid, period, lateness),
+                DataType.of(Update.class, keyed.keyType, windows.type, value));
+    }
+
     private <R> EventStream<R> add(
             String name, String kind, Supplier<Cells> cells, Aggregation.Results results, DataType<R> type) {
+        return add(
+                name,
+                kind,
+                true,
+                new Aggregation(keyed.selector(), windows.windowing, cells, results, failsOnLate),
+                type);
+    }
+
+    private <R> EventStream<R> add(
+            String name, String kind, boolean isTimed, KeyedOperator.Blueprint blueprint, DataType<R> type) {
         Plan plan = keyed.events.plan;
         keyed.events.step.requireTime(name);
-        Step step = plan.keyed(
-                kind,
-                name,
-                keyed.events.step,
-                true,
-                new Aggregation(keyed.selector(), windows.windowing, cells, results, failsOnLate));
+        Step step = plan.keyed(kind, name, keyed.events.step, isTimed, blueprint);
         late.ifPresent(output -> new EventStream<Late<T>>(
                         plan, plan.aside("late", step), DataType.of(Late.class, keyed.events.type))
                 .to(output));

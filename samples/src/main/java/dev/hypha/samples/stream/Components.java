@@ -1,9 +1,12 @@
 package dev.hypha.samples.stream;
 
+import dev.hypha.graph.ClusterRun;
 import dev.hypha.graph.GraphJob;
 import dev.hypha.graph.GraphSink;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.algorithms.ConnectedComponents;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.stream.BackgroundFunction;
 import dev.hypha.stream.Inputs;
 import dev.hypha.stream.Outputs;
 import dev.hypha.stream.Result;
@@ -12,6 +15,9 @@ import dev.hypha.stream.StreamProgram;
 import dev.hypha.stream.Windows;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.spi.Sink;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -26,8 +33,9 @@ import java.util.stream.LongStream;
 
 /// A stream feeds a graph: after each minute's edges, a graph job updates the connected components.
 ///
-/// Look at [#update]. Each known component is one vertex there, so the job only sees the new edges. The labels are
-/// state of the stream, so its checkpoints contain them, and a lost worker neither skips nor repeats a window.
+/// Look at `processInBackground`: the stream reads on and stores checkpoints while the cluster's workers run the graph
+/// job. Each known component is one vertex there, so the job only sees the new edges. The labels are state of the
+/// stream, so its checkpoints contain them, and a lost worker neither skips nor repeats a window.
 public final class Components implements StreamProgram {
     /// Two people have met.
     record Edge(long from, long to, Instant at) {}
@@ -38,7 +46,14 @@ public final class Components implements StreamProgram {
     /// The graph after a window.
     record Summary(Instant until, int vertices, int components, long largest) {}
 
-    Components() {}
+    private final Optional<Path> folder;
+    private final int workers;
+
+    /// Without a folder that all nodes share, each graph job runs in the process of a stream worker.
+    Components(Optional<Path> folder, int workers) {
+        this.folder = folder;
+        this.workers = workers;
+    }
 
     @Override
     public void define(Inputs in, Outputs out) {
@@ -48,10 +63,11 @@ public final class Components implements StreamProgram {
                 .window(Windows.tumbling(Duration.ofMinutes(1)))
                 .collect("new-edges")
                 .keyBy(String.class, Result::key)
-                .process("labels", Labels.class, Summary.class, (window, context) -> {
+                .processInBackground("labels", Labels.class, Summary.class, (window, context) -> {
                     Map<Long, Long> labels =
                             context.state().map(Labels::byVertex).orElseGet(HashMap::new);
-                    update(labels, window.value());
+                    Map<Long, Long> merged = components(links(labels, window.value()), context);
+                    labels.replaceAll((_, label) -> merged.getOrDefault(label, label));
                     context.update(new Labels(labels));
                     Map<Long, Long> sizes = labels.values().stream()
                             .collect(Collectors.groupingBy(label -> label, Collectors.counting()));
@@ -61,23 +77,33 @@ public final class Components implements StreamProgram {
                 .to(out.sink("components"));
     }
 
-    private static void update(Map<Long, Long> labels, List<Edge> edges) {
-        List<Edge> links = edges.stream()
+    private static Links links(Map<Long, Long> labels, List<Edge> edges) {
+        return new Links(edges.stream()
                 .map(edge -> new Edge(
                         labels.computeIfAbsent(edge.from, self -> self),
                         labels.computeIfAbsent(edge.to, self -> self),
                         edge.at))
-                .toList();
+                .toList());
+    }
+
+    private Map<Long, Long> components(Links links, BackgroundFunction.Context<?, ?, ?> context)
+            throws IOException, InterruptedException {
         Map<Long, Long> merged = new ConcurrentHashMap<>();
-        try {
-            GraphJob.of(new Links(links), new ConnectedComponents())
+        if (folder.isPresent()) {
+            ClusterRun.of("wcc", Map.of())
+                    .workers(workers)
+                    .run(
+                            context.runtime().orElseThrow(),
+                            folder.get(),
+                            context.time().toString(),
+                            links)
+                    .forEach((vertex, label) -> merged.put(vertex, Long.valueOf(label)));
+        } else {
+            GraphJob.of(links, new ConnectedComponents())
                     .sink(GraphSink.callback((vertex, label) -> merged.put(vertex, (Long) label)))
                     .run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("the worker is stopping", e);
         }
-        labels.replaceAll((_, label) -> merged.getOrDefault(label, label));
+        return merged;
     }
 
     private record Links(List<Edge> edges) implements GraphSource {
@@ -115,7 +141,7 @@ public final class Components implements StreamProgram {
     }
 
     /// Shows how one giant component forms within ten minutes.
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Sink<Summary> print = _ -> summaries -> summaries.forEach(graph -> System.out.printf(
                 Locale.ROOT,
                 "until %s: %5d vertices in %4d components, the largest has %4d%n",
@@ -123,10 +149,15 @@ public final class Components implements StreamProgram {
                 graph.vertices,
                 graph.components,
                 graph.largest));
-        StreamJob.of(new Components())
-                .source("edges", Generator.of(Components::meeting).limit(10_000))
-                .sink("components", print)
-                .start()
-                .join();
+        Path folder = Files.createTempDirectory("components");
+        try (LocalRuntime nodes = LocalRuntime.builder().node("one").node("two").start()) {
+            StreamJob.of(new Components(Optional.of(folder), 2))
+                    .runtime(nodes)
+                    .source("edges", Generator.of(Components::meeting).limit(10_000))
+                    .sink("components", print)
+                    .start()
+                    .join();
+        }
+        Files.delete(folder);
     }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,7 +36,7 @@ class StreamSamplesTest {
     void theComponentsAfterEachWindowAreThoseOfAllEdgesSoFar() {
         Map<Long, Set<Long>> groups = new HashMap<>();
         List<Components.Summary> expected = new ArrayList<>();
-        try (var job = StreamSimulation.of(new Components(), 1)) {
+        try (var job = StreamSimulation.of(new Components(Optional.empty(), 1), 1)) {
             for (int number = 0; number < 5000; number++) {
                 Components.Edge edge = Components.meeting(number);
                 job.send("edges", edge);

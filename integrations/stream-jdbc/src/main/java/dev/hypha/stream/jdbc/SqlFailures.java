@@ -27,11 +27,25 @@ final class SqlFailures {
         String state = failure.getSQLState();
         boolean isLoginAtPooler = "08P01".equals(state)
                 && LOGIN_AT_POOLER.matcher(String.valueOf(failure.getMessage())).find();
-        String reason = target + " cannot be written: "
-                + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        String reason = reason(target, failure);
         if (state == null || (PASSING.matcher(state).matches() && !isLoginAtPooler)) {
             return new IOException(reason);
         }
+        throw fatal(withRemedy(target, failure));
+    }
+
+    /// Whether the values of a row are the cause: a data exception, or a violated constraint.
+    static boolean isOfRow(SQLException failure) {
+        return String.valueOf(failure.getSQLState()).matches("2[23]...");
+    }
+
+    private static String reason(Target target, SQLException failure) {
+        return target + " cannot be written: "
+                + String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    }
+
+    static String withRemedy(Target target, SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
         String remedy = switch (state) {
             case "08004", "08P01", "28000", "28P01", "3D000" -> "correct the url, the username or the password";
             case "42501" -> "grant the right";
@@ -39,6 +53,6 @@ final class SqlFailures {
             case "23505" -> "name the unique columns as the sink's key, so that rows are replaced";
             default -> "make the table fit the results";
         };
-        throw fatal(reason + " (SQLSTATE " + state + "); " + remedy);
+        return reason(target, failure) + " (SQLSTATE " + state + "); " + remedy;
     }
 }

@@ -1,18 +1,27 @@
 package dev.hypha.stream.jdbc;
 
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 
 /// Writes the results of one lane over one connection. Each call is one transaction. After a failure the caller closes
 /// the writer, which rolls that transaction back.
 final class TableWriter<T> implements Sink.Writer<T>, TransactionalSink.Transactions<T> {
     private static final int STATEMENT_CHARS = 1 << 18;
+
+    /// One search names at most this many rows, because each costs several statements.
+    private static final int REFUSED_MAX = 1000;
 
     /// A frozen worker must not keep its locks, and a confirmed commit must outlast a crash of the server.
     private static final String SETTINGS = """
@@ -110,15 +119,69 @@ final class TableWriter<T> implements Sink.Writer<T>, TransactionalSink.Transact
     }
 
     private void insert(Iterable<T> results) throws SQLException, InterruptedException {
-        for (Iterator<T> rest = results.iterator(); rest.hasNext(); ) {
-            StringBuilder rows = new StringBuilder(mapping.row(rest.next()));
-            while (rest.hasNext() && rows.length() < STATEMENT_CHARS) {
-                rows.append(',').append(mapping.row(rest.next()));
+        try {
+            for (Iterator<T> rest = results.iterator(); rest.hasNext(); ) {
+                send(String.join(",", nextRows(rest)));
             }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
+        } catch (SQLException e) {
+            Map<Long, String> refused = SqlFailures.isOfRow(e) ? findRefused(results) : Map.of();
+            if (refused.isEmpty()) {
+                throw e;
             }
-            send(rows);
+            throw new RefusedResultsException(refused);
+        }
+    }
+
+    /// The rows of one statement.
+    private List<String> nextRows(Iterator<T> rest) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        List<String> rows = new ArrayList<>();
+        for (long chars = 0;
+                rest.hasNext() && chars < STATEMENT_CHARS;
+                chars += rows.getLast().length()) {
+            rows.add(mapping.row(rest.next()));
+        }
+        return rows;
+    }
+
+    /// The server does not say which row it refuses, so this tries parts in a transaction that it takes back.
+    private Map<Long, String> findRefused(Iterable<T> results) throws SQLException, InterruptedException {
+        Map<Long, String> refused = new HashMap<>();
+        connection.rollback();
+        begin();
+        long first = 0;
+        for (Iterator<T> rest = results.iterator(); rest.hasNext() && refused.size() < REFUSED_MAX; ) {
+            List<String> rows = nextRows(rest);
+            bisect(rows, first, refused);
+            first += rows.size();
+        }
+        connection.rollback();
+        return refused;
+    }
+
+    private void bisect(List<String> rows, long first, Map<Long, String> refused) throws SQLException {
+        if (refused.size() >= REFUSED_MAX) {
+            return;
+        }
+        Savepoint before = connection.setSavepoint();
+        try {
+            send(String.join(",", rows));
+            connection.releaseSavepoint(before);
+        } catch (SQLException e) {
+            if (!SqlFailures.isOfRow(e)) {
+                throw e;
+            }
+            connection.rollback(before);
+            connection.releaseSavepoint(before);
+            if (rows.size() == 1) {
+                refused.put(first, SqlFailures.withRemedy(target, e));
+            } else {
+                int half = rows.size() / 2;
+                bisect(rows.subList(0, half), first, refused);
+                bisect(rows.subList(half, rows.size()), first + half, refused);
+            }
         }
     }
 

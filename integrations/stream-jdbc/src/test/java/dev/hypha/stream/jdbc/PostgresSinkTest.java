@@ -12,6 +12,7 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.TransactionalSinkContract;
 import dev.hypha.stream.View;
 import dev.hypha.stream.Window;
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -62,6 +63,28 @@ class PostgresSinkTest extends TransactionalSinkContract {
                 sink.openTransactions(new Sink.Context<>(UUID.randomUUID().toString(), type, Optional.empty()))) {
             lane.publish(1, results);
         }
+    }
+
+    private static void assertRefused(String expected, PostgresSink<View> sink) {
+        assertContains(
+                expected, assertThrows(RefusedResultsException.class, () -> write(sink, DataType.of(View.class), ONE)));
+    }
+
+    @Test
+    void theRowsThatATableRefusesAreNamedAndNoneIsWritten() throws Exception {
+        Postgres.sql("ALTER TABLE views ALTER page TYPE varchar(5), ADD UNIQUE (\"user\")");
+        List<View> views = LongStream.range(0, 9000)
+                .mapToObj(user -> View.of(user % 4000 == 1 ? "/too-long" : "/", user == 8999 ? 0 : user, 1))
+                .toList();
+
+        var reasons = assertThrows(RefusedResultsException.class, () -> write(sink(), DataType.of(View.class), views))
+                .reasons();
+
+        assertEquals(List.of(1L, 4001L, 8001L, 8999L), List.copyOf(reasons.keySet()));
+        assertContains(
+                "too long for type character varying(5) (SQLSTATE 22001); make the table fit", reasons.get(4001L));
+        assertContains("duplicate key", reasons.get(8999L));
+        assertEquals(List.of(), visible());
     }
 
     private static void assertFatal(String expected, PostgresSink<View> sink) {
@@ -173,9 +196,9 @@ class PostgresSinkTest extends TransactionalSinkContract {
         assertFatal("create a unique index", sink().upsertBy("page"));
         assertFatal("no field fills", sink().column("page", "page").upsertBy("at"));
         assertFatal("both go to", sink().column("page", "page").column("Page", "user"));
-        assertFatal("type bigint", sink().column("user", "page"));
+        assertRefused("type bigint", sink().column("user", "page"));
         Postgres.sql("ALTER TABLE views ALTER page TYPE varchar(3), DROP at");
-        assertFatal("too long", sink().column("page", "at"));
+        assertRefused("too long", sink().column("page", "at"));
         assertFatal("no column 'at'", sink());
     }
 

@@ -70,7 +70,7 @@ function due(instant, now) {
 
 function Steps({ progress: { steps, phase, eventTime: now } }) {
   const running = phase === "running";
-  const aside = (step) => step.aside > 0 && `${count(step.aside)} ${step.kind === "input" ? "broken" : "late"}`;
+  const aside = (step) => step.aside > 0 && `${count(step.aside)} ${{ input: "broken", output: "refused" }[step.kind] ?? "late"}`;
   const box = (step) => ({
     title: step.name || step.kind,
     lines: [

@@ -10,8 +10,9 @@ import java.util.Optional;
 /// Where the results of an output go. Each worker writes on its own thread, so a [Writer] may block; it should end
 /// when it is interrupted.
 ///
-/// After an [IOException] the writer is closed, and a new one repeats the call, for as long as it takes. Any other
-/// exception ends the job. Messages of both are shown to users, so they must not contain secrets.
+/// After an [IOException] the writer is closed, and a new one repeats the call, for as long as it takes. A
+/// [RefusedResultsException] names results that the sink can never take. Any other exception ends the job. Messages of
+/// both are shown to users, so they must not contain secrets.
 public interface Sink<T> {
     /// Checks at submission that the sink can take results of a type.
     ///

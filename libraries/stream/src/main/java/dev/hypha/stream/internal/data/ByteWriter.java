@@ -66,6 +66,11 @@ public final class ByteWriter {
         return number(value.length).append(value, value.length);
     }
 
+    /// Writes bytes without their length.
+    public ByteWriter raw(byte[] value) {
+        return append(value, value.length);
+    }
+
     public ByteWriter text(String value) {
         return block(Texts.bytes(value));
     }

@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.driver;
 
 import dev.hypha.stream.internal.plan.Job;
+import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Resumption;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
@@ -53,7 +54,15 @@ final class Execution {
     private boolean hasFired() {
         return last.round().pace().fires()
                 && !last.isUnfinished()
-                && last.round().eventTime() == clock.time();
+                && last.round().eventTime() == clock.time()
+                && !hasBackgroundWork();
+    }
+
+    private boolean hasBackgroundWork() {
+        return job.plan().steps().stream()
+                .filter(Step::isInBackground)
+                .flatMap(step -> last.step(step.index()))
+                .anyMatch(report -> report.nextDue() != Long.MAX_VALUE);
     }
 
     /// Whether all input has been read and processed.
@@ -148,9 +157,11 @@ final class Execution {
 
     /// How long to wait before the next round.
     Duration pause(long now, boolean isStopping) {
-        boolean isBusy = !isStopping
-                && last.flow() == Report.Flow.OPEN
-                && (last.hasBacklog() || !last.hasRead() || last.isUnfinished() || clock.hasEnded());
+        // Work in the background does not end sooner for more rounds.
+        boolean hasWork = hasBackgroundWork()
+                ? last.hasRead() && last.hasBacklog()
+                : last.hasBacklog() || !last.hasRead() || last.isUnfinished() || clock.hasEnded();
+        boolean isBusy = !isStopping && last.flow() == Report.Flow.OPEN && hasWork;
         long period = isBusy
                 ? 0
                 : last.hasRead()

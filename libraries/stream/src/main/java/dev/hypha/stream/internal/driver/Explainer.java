@@ -89,6 +89,12 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                         + ".";
             }
         }
+        Optional<Step> slow = plan.steps().stream()
+                .filter(step -> step.isInBackground() && seen.nextDue(step) != Long.MAX_VALUE)
+                .findFirst();
+        if (slow.isPresent() && !seen.barrier().hasRead() && seen.eventTime() != Long.MAX_VALUE) {
+            return "Many events wait for the function of '" + slow.get().name() + "', so reading pauses.";
+        }
         if (!seen.barrier().hasBacklog()) {
             return "The job keeps up with its input, and waits for more events.";
         }
@@ -149,6 +155,8 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
             return Optional.empty();
         } else if (seen.barrier().flow() != Report.Flow.OPEN) {
             return slowSink().map(sink -> "the job waits for the sink of the " + sink.label());
+        } else if (step.isInBackground()) {
+            return Optional.of("its function is still working in the background");
         } else if (due <= seen.eventTime()) {
             return Optional.of("its results are still being computed");
         } else if (seen.holder().isPresent()) {
@@ -200,12 +208,17 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
     /// What a step has set aside, or why its sink does not take results.
     Optional<String> warning(Step step) {
         long aside = seen.totals(step).aside();
-        if (aside == 0) {
+        if (step.work() instanceof Step.Write) {
             return outputs(step)
                     .map(Report.OfOutput::trouble)
                     .filter(trouble -> !trouble.isEmpty())
                     .findFirst()
-                    .map(trouble -> "The job keeps waiting for the sink of the " + step.label() + ": " + trouble + ".");
+                    .map(trouble -> "The job keeps waiting for the sink of the " + step.label() + ": " + trouble + ".")
+                    .or(() -> Optional.of("Results that the sink of the " + step.label() + " has refused: " + aside
+                                    + ", written aside.")
+                            .filter(_ -> aside > 0));
+        } else if (aside == 0) {
+            return Optional.empty();
         }
         boolean isKept = plan.steps().stream()
                 .anyMatch(other ->

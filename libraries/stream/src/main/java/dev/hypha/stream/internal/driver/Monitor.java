@@ -183,7 +183,7 @@ final class Monitor {
                 step.name(),
                 step.inputs(),
                 in.applyAsLong(totals),
-                step.work() instanceof Step.Write ? totals.in() - waiting : totals.out(),
+                step.work() instanceof Step.Write ? Math.max(0, totals.in() - waiting - totals.aside()) : totals.out(),
                 totals.aside(),
                 newest.perSecond(in.applyAsLong(totals) - in.applyAsLong(earlier.totals(step)), earlier),
                 newest.load(step, earlier),

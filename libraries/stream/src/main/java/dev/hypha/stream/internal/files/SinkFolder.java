@@ -5,7 +5,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// The folder of a file sink. What only the sink needs is below `.hypha`, in files without the extension of results.
@@ -23,6 +26,18 @@ public record SinkFolder(Path path) {
             sync(path);
         }
         return own;
+    }
+
+    /// Writes a small file, which appears whole or not at all, and replaces one with its name.
+    public void create(String name, byte[] content) throws IOException {
+        Path draft = own("drafts").resolve(UUID.randomUUID() + ".draft");
+        try {
+            Files.write(draft, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.move(draft, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        sync(path);
     }
 
     static List<String> names(Path folder) throws IOException {

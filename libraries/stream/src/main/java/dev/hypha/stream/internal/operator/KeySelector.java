@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
 ///
 /// @param isLong whether keys are of the type `Long`, which needs no objects
 public record KeySelector(Function<Object, Object> function, Codec codec, boolean isLong) {
-    static final String NULL_KEY = "the key of an event is null; filter such events, or give them a key";
+    public static final String NULL_KEY = "the key of an event is null; filter such events, or give them a key";
 
     public KeySelector {
         new Shape().with("key", codec).parts().forEach((path, type) -> {
@@ -25,6 +25,11 @@ public record KeySelector(Function<Object, Object> function, Codec codec, boolea
                         path + " is a " + type + ", which cannot be part of a key; use a text or a List");
             }
         });
+    }
+
+    /// The same keys, in the partitions that their bytes give them, as timers have them.
+    public KeySelector ofObjects() {
+        return new KeySelector(function, codec, false);
     }
 
     Keys table() {

@@ -1,9 +1,12 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.spi.StateStore;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /// What the worker provides to an [Operator].
 public interface StepContext {
@@ -47,4 +50,10 @@ public interface StepContext {
 
     /// Names the step in messages.
     String label();
+
+    /// Runs work outside the rounds. Such work may only call [#reader] and [#runtime].
+    Executor background();
+
+    /// The worker's node, if the job has one.
+    Optional<DistributedRuntime> runtime();
 }

@@ -11,10 +11,12 @@ import dev.hypha.stream.internal.operator.Operator;
 import dev.hypha.stream.internal.operator.StepContext;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The steps of a program, with its sources and sinks. It does not change after the job has started.
 public final class Plan {
@@ -33,6 +36,9 @@ public final class Plan {
     private final Set<Integer> tables = new HashSet<>();
     private final Map<String, Source<?>> sources = new TreeMap<>();
     private final Map<String, Sink<?>> sinks = new TreeMap<>();
+
+    private final Map<String, Path> refusedFolders = new TreeMap<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     public static StreamException mistake(String message) {
         return new StreamException(StreamException.Kind.PROGRAM, message);
@@ -89,6 +95,26 @@ public final class Plan {
                 || (!readers.isEmpty()
                         && readers.stream()
                                 .allMatch(other -> other.work() instanceof Step.Transform && onlyFeedsTables(other)));
+    }
+
+    /// The steps in the background whose results reach a step.
+    public List<Step> backgroundBefore(Step step) {
+        return step.inputs().stream()
+                .map(steps::get)
+                .flatMap(input ->
+                        Stream.concat(Stream.of(input).filter(Step::isInBackground), backgroundBefore(input).stream()))
+                .distinct()
+                .toList();
+    }
+
+    /// The folders for results that a sink refuses, by the name of their output.
+    public Map<String, Path> refusedFolders() {
+        return refusedFolders;
+    }
+
+    /// What the job's user should know about its steps.
+    public Set<String> notes() {
+        return notes;
     }
 
     public Sink<Object> sink(Step output) {

@@ -18,6 +18,10 @@ public final class PlanCheck {
         List<String> mistakes = new ArrayList<>();
         compare("input", plan.names("input"), "source", plan.sources().keySet(), mistakes);
         compare("output", plan.names("output"), "sink", plan.sinks().keySet(), mistakes);
+        plan.refusedFolders().keySet().stream()
+                .filter(name -> !plan.names("output").contains(name))
+                .forEach(name -> mistakes.add(
+                        "refusedTo names the output '" + name + "', but the program has " + plan.names("output")));
         refuse(StreamException.Kind.PROGRAM, mistakes, "");
         List<String> weak = new ArrayList<>();
         for (Step step : plan.steps()) {
@@ -55,7 +59,9 @@ public final class PlanCheck {
                 .filter(step -> !plan.source(step).isReplayable())
                 .map(step -> "the " + step.label()
                         + " cannot be read again: a lost worker loses its events since the last checkpoint");
-        return Stream.concat(losses, Feedback.all(plan).stream()).toList();
+        return Stream.of(losses, Feedback.all(plan).stream(), plan.notes().stream())
+                .flatMap(notes -> notes)
+                .toList();
     }
 
     private static void compare(

@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.plan;
 import dev.hypha.spi.StableHash;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Codec;
+import dev.hypha.stream.internal.operator.BackgroundOperator;
 import dev.hypha.stream.internal.operator.KeyedOperator;
 import dev.hypha.stream.internal.operator.Operator;
 import dev.hypha.stream.internal.operator.StepContext;
@@ -43,6 +44,11 @@ public record Step(int index, String kind, String name, List<Integer> inputs, bo
                 : (work instanceof Keep ? "state" : kind) + " '" + name + "'";
     }
 
+    /// Whether it works outside the rounds, so that results may follow after event time has passed them.
+    public boolean isInBackground() {
+        return work instanceof Keep keep && keep.blueprint() instanceof BackgroundOperator.Definition;
+    }
+
     /// The first bytes of the keys of its state.
     public int stateId() {
         return Long.hashCode(StableHash.of(name));
@@ -50,8 +56,9 @@ public record Step(int index, String kind, String name, List<Integer> inputs, bo
 
     public void requireTime(String reader) {
         if (!isTimed) {
-            throw Plan.mistake("'" + reader
-                    + "' needs the times of its events; call timedBy or timedByArrival on each of its inputs");
+            throw Plan.mistake(
+                    "'" + reader
+                            + "' needs the times of its events; call timedBy or timedByArrival on each of its inputs; running results have no times");
         }
     }
 }

@@ -21,6 +21,7 @@ final class Outbox implements Operator, Closeable {
     private static final long BYTES_MAX = 48 << 20;
     private static final int BATCHES_MAX = 64;
 
+    private final StepRunner runner;
     private final Step step;
     private final WorkerContext context;
     private final Codec codec;
@@ -34,8 +35,9 @@ final class Outbox implements Operator, Closeable {
     private long openBytes;
     private long count;
 
-    Outbox(Step step, Step.Write write, WorkerContext context) {
-        this.step = step;
+    Outbox(StepRunner runner, Step.Write write, WorkerContext context) {
+        this.runner = runner;
+        this.step = runner.step;
         this.context = context;
         this.codec = write.codec();
         this.lane = lane(context.launch().point().history().id(), context.worker());
@@ -106,6 +108,7 @@ final class Outbox implements Operator, Closeable {
         }
         publisher.proceed(round);
         sealed = publisher.waiting();
+        runner.countAside(publisher.takeRefused());
         sealedBytes = sealed.stream().mapToLong(batch -> batch.bytes).sum();
         restored.retainAll(sealed);
         Report.Flow flow = publisher.isVerifying()

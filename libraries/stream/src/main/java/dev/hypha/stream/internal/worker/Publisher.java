@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.worker;
 import dev.hypha.jobs.internal.JobJournal;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.plan.Step;
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.Closeable;
@@ -31,6 +32,7 @@ final class Publisher {
     private final Step.Write write;
     private final WorkerContext context;
     private final String ownLane;
+    private final Refusals refusals;
     private final Queue<String> unverified;
     private final Queue<SinkBatch> batches = new ConcurrentLinkedQueue<>();
     private final Map<String, TransactionalSink.Transactions<Object>> transactions = new HashMap<>();
@@ -55,6 +57,7 @@ final class Publisher {
         this.write = (Step.Write) step.work();
         this.context = context;
         this.ownLane = ownLane;
+        this.refusals = new Refusals(step, context);
         this.unverified = new ConcurrentLinkedQueue<>(unverified);
     }
 
@@ -64,6 +67,10 @@ final class Publisher {
 
     List<SinkBatch> waiting() {
         return List.copyOf(batches);
+    }
+
+    long takeRefused() {
+        return refusals.takeCount();
     }
 
     boolean isVerifying() {
@@ -140,7 +147,18 @@ final class Publisher {
     }
 
     private void publish(SinkBatch batch) throws IOException, InterruptedException {
-        Iterable<Object> results = batch.results(write.codec(), context);
+        while (true) {
+            try {
+                publish(batch, () -> batch.cursor(write.codec(), context));
+                return;
+            } catch (RefusedResultsException e) {
+                closeWriters();
+                refusals.setAside(batch, e.reasons());
+            }
+        }
+    }
+
+    private void publish(SinkBatch batch, Iterable<Object> results) throws IOException, InterruptedException {
         if (batch.number > 0 && context.job().plan().sink(step) instanceof TransactionalSink) {
             transactions(batch.lane).publish(batch.number, results);
         } else {

@@ -4,9 +4,11 @@ import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.state.ChunkWriter;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Set;
 
 /// Results that a sink receives together.
 final class SinkBatch {
@@ -18,6 +20,10 @@ final class SinkBatch {
     final long count;
     final long bytes;
     private final List<byte[]> blocks;
+
+    /// The places of the results that the sink has refused. Only the publisher's task uses them.
+    private final Set<Long> leftOut = new HashSet<>();
+
     private volatile List<Checkpoint.Chunk> chunks = List.of();
 
     SinkBatch(String lane, long number, long count, List<byte[]> blocks) {
@@ -36,26 +42,55 @@ final class SinkBatch {
         return new Checkpoint.Unpublished(output, lane, number, count, chunks);
     }
 
-    Iterable<Object> results(Codec codec, WorkerContext context) {
-        return () -> new Iterator<>() {
-            private final Iterator<byte[]> rest = blocks.iterator();
-            private ByteReader in = new ByteReader(new byte[0]);
+    void leaveOut(List<Long> places) {
+        leftOut.addAll(places);
+    }
 
-            @Override
-            public boolean hasNext() {
-                while (!in.hasMore() && rest.hasNext()) {
-                    in = context.reader(rest.next());
-                }
-                return in.hasMore();
-            }
+    Cursor cursor(Codec codec, WorkerContext context) {
+        return new Cursor(codec, context);
+    }
 
-            @Override
-            public Object next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException();
-                }
-                return codec.read(in);
+    /// Reads the results that are not left out.
+    final class Cursor implements Iterator<Object> {
+        private final Codec codec;
+        private final WorkerContext context;
+        private final Iterator<byte[]> rest = blocks.iterator();
+        private ByteReader in = new ByteReader(new byte[0]);
+        private long next;
+        private long place;
+
+        private Cursor(Codec codec, WorkerContext context) {
+            this.codec = codec;
+            this.context = context;
+        }
+
+        /// The place of the last result among all of the batch.
+        long place() {
+            return place;
+        }
+
+        private boolean hasBytes() {
+            while (!in.hasMore() && rest.hasNext()) {
+                in = context.reader(rest.next());
             }
-        };
+            return in.hasMore();
+        }
+
+        @Override
+        public boolean hasNext() {
+            for (; hasBytes() && !leftOut.isEmpty() && leftOut.contains(next); next++) {
+                codec.read(in);
+            }
+            return in.hasMore();
+        }
+
+        @Override
+        public Object next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            place = next++;
+            return codec.read(in);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.worker;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +101,11 @@ final class StepRunner implements StepContext {
         }
     }
 
+    /// Counts results that a sink has refused.
+    void countAside(long results) {
+        setAside += results;
+    }
+
     long passedOn() {
         return out;
     }
@@ -111,11 +119,15 @@ final class StepRunner implements StepContext {
     }
 
     /// The mail for a worker. Its first byte is reserved for the flag.
-    byte[] takeMail(int worker, boolean flag) {
+    ///
+    /// @param time goes before the flag, in stages that wait for the background
+    byte[] takeMail(int worker, boolean flag, OptionalLong time) {
         byte[] bytes = mail[worker].take();
         bytes[0] = (byte) (flag ? 1 : 0);
         mail[worker].flag(false);
-        return bytes;
+        return time.isEmpty()
+                ? bytes
+                : new ByteWriter().sortable(time.getAsLong()).raw(bytes).take();
     }
 
     Report.OfStep report() {
@@ -202,5 +214,15 @@ final class StepRunner implements StepContext {
     @Override
     public String label() {
         return step.label();
+    }
+
+    @Override
+    public Executor background() {
+        return roundState.context.background();
+    }
+
+    @Override
+    public Optional<DistributedRuntime> runtime() {
+        return roundState.context.job().runtime();
     }
 }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -40,6 +41,10 @@ public final class Worker implements AutoCloseable {
     private final RoundState roundState;
     private final List<StepRunner> runners = new ArrayList<>();
     private final List<StepRunner> stages = new ArrayList<>();
+
+    /// For each stage, the steps in the background whose results it waits for.
+    private final List<List<StepRunner>> awaited = new ArrayList<>();
+
     private final List<InputReader> inputs = new ArrayList<>();
     private @Nullable FutureTask<Checkpoint.Share> storing;
     private boolean isUnfinished;
@@ -98,6 +103,9 @@ public final class Worker implements AutoCloseable {
             case Step.Keep keep -> {
                 runner.operate(keep.blueprint().create(runner));
                 stages.add(runner);
+                awaited.add(context.job().plan().backgroundBefore(step).stream()
+                        .map(before -> runners.get(before.index()))
+                        .toList());
                 // All workers advance a step together, so the first share has its event time for all.
                 if (context.restores(step)) {
                     runner.keyed()
@@ -109,7 +117,7 @@ public final class Worker implements AutoCloseable {
                 }
             }
             case Step.Write write -> {
-                roundState.outboxes.add(new Outbox(step, write, context));
+                roundState.outboxes.add(new Outbox(runner, write, context));
                 runner.operate(roundState.outboxes.getLast());
             }
         }
@@ -166,23 +174,30 @@ public final class Worker implements AutoCloseable {
         // Partial results are only stored by their owners, so all are sent before a checkpoint.
         runner.perform(() -> runner.keyed()
                 .flush(roundState.round.checkpoint() > 0 ? Long.MAX_VALUE : roundState.round.eventTime()));
+        OptionalLong pending = awaited.get(stage).stream()
+                .mapToLong(before -> before.keyed().nextDue())
+                .min();
         return IntStream.range(0, context.workers())
-                .mapToObj(worker -> runner.takeMail(worker, isUnfinished))
+                .mapToObj(worker -> runner.takeMail(worker, isUnfinished, pending))
                 .toList();
     }
 
     /// Handles the mail of all workers, and fires. While an earlier stage of any worker still has results to emit,
-    /// the event time of this stage stays, or they would be late.
+    /// the event time of this stage stays, or they would be late. Nor does it pass the events that an earlier
+    /// step of any worker handles in the background.
     public void receive(int stage, List<byte[]> mail) {
         List<ByteReader> readers = mail.stream().map(ByteReader::new).toList();
+        long allowed = roundState.round.eventTime();
         for (ByteReader in : readers) {
+            allowed = awaited.get(stage).isEmpty() ? allowed : Math.min(allowed, in.sortable());
             isUnfinished |= in.flag();
         }
+        long eventTime = allowed;
         StepRunner runner = stages.get(stage);
         runner.perform(() -> {
             runner.keyed().receive(readers);
             if (!isUnfinished) {
-                runner.keyed().advance(roundState.round.eventTime());
+                runner.keyed().advance(eventTime);
                 roundState.allow(FIRE_MILLIS);
                 isUnfinished = !runner.keyed().fire();
             }
