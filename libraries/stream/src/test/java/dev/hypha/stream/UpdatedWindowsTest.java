@@ -86,7 +86,7 @@ class UpdatedWindowsTest {
         Map<List<Object>, Object> expected = new HashMap<>();
         try (var job = StreamSimulation.of(program, seed)) {
             for (int second = 100; second < 300; second++) {
-                long at = second - random.nextInt(40);
+                long at = (long) second - random.nextInt(40);
                 View view = View.of("", random.nextInt(5), at);
                 for (long start = at / 10 * 10; start > at - 30; start -= 10) {
                     expected.merge(
