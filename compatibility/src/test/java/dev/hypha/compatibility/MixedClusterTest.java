@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class MixedClusterTest {
 
     @ParameterizedTest
     @MethodSource("states")
+    @Tag("long")
     void aRunningTaskIsHandedOverToTheOtherState(ReleasedState state) throws Exception {
         Program released = released(state);
         Program today = today("now");

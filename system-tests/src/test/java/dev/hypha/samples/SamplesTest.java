@@ -45,6 +45,7 @@ class SamplesTest {
     }
 
     @Test
+    @Tag("long")
     void rolloutFailsInTheThirdWaveAndIsTakenBack() throws Exception {
         String printed = SampleJvms.start(Samples.class, "rollout").endsWith(0);
         assertTrue(

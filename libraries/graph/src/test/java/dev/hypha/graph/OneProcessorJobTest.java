@@ -11,11 +11,13 @@ import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A node with a single processor answers while a graph job computes there.
 @Timeout(120)
+@Tag("long")
 class OneProcessorJobTest {
     private static final int CALLS = 100;
 

@@ -134,6 +134,7 @@ class BillingTest {
 
     /// By SIGINT, as of Ctrl-C.
     @Test
+    @Tag("long")
     void interruptEndsItWithItsWorkers() throws Exception {
         try (ChildJvm sample = start(Program.of(Samples.class), "--files", "12")) {
             Path orders = Path.of(sample.await("Orders:").replaceFirst(".* files in ", ""));

@@ -94,6 +94,7 @@ class BrowserTest {
 
     @Test
     @Order(1)
+    @Tag("long")
     void emptyScreensSayWhatToDoFirst() throws Exception {
         run("empty");
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// The tour of outcomes, as `./hypha quickstart --outcomes` starts it: a process with three workers.
 @Timeout(180)
 @ExtendWith(SampleJvms.class)
+@Tag("long")
 class OutcomesTest {
     private static final Pattern ROW = Pattern.compile("^(\\w+) +(\\d+) +(\\d+) +(\\d+|-)$", Pattern.MULTILINE);
 

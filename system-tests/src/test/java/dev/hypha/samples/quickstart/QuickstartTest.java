@@ -56,6 +56,7 @@ class QuickstartTest {
     }
 
     @Test
+    @Tag("long")
     void countsAreRightInChaos() throws Exception {
         writeText(60);
         assertEquals(0, run("--nodes", "3", "--shard-kb", "16", "--chaos", "--seed", "3"), this::text);

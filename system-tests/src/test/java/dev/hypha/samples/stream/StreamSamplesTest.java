@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SampleJvms.class)
 class StreamSamplesTest {
     @Test
+    @Tag("long")
     void theCountsSurviveTwoKills() throws Exception {
         Process sample = new ProcessBuilder(Program.of(Samples.class).command("stream"))
                 .redirectErrorStream(true)

@@ -7,12 +7,14 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What faults of processes and of the network between them mean to the membership. A worker that got around the
 /// proxies would vouch for the one that is cut off from it, and nobody would be declared dead.
 @Timeout(180)
+@Tag("long")
 class ProcessClusterTest {
     @Test
     void whoIsCutOffOrStoppedOrKilledIsDeclaredDeadAndReturns() throws InterruptedException {

@@ -28,6 +28,7 @@ class SoakTest {
 
     /// With the usual seed these rounds have all kinds of faults.
     @Test
+    @Tag("long")
     void fifteenRoundsBalance() {
         String seed = System.getProperty("hypha.test.seed", "1");
         assertEquals(

@@ -64,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three nodes with certificates, within one JVM.
 @Timeout(300)
 @Tag("trial")
+@Tag("long")
 class CertificatesTrialTest {
     private static final Policy POLICY = Policy.builder()
             .allow(

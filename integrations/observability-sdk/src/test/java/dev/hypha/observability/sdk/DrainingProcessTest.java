@@ -7,11 +7,13 @@ import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A process that has been asked to end goes on telling what its nodes do until they have drained.
 @Timeout(120)
+@Tag("long")
 class DrainingProcessTest {
     /// Runs its only call when the process is ending already, after all other hooks have had their time.
     static final class Draining {

@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// OpenTelemetry's Java agent sees calls as parts of whatever else it traces.
+@Tag("long")
 class JavaAgentTest {
     private static final Path AGENT = Path.of("target/agent/opentelemetry-javaagent.jar");
 

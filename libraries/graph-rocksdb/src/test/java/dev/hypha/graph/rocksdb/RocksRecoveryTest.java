@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Lost workers, with edges in RocksDB; nothing stays on the disk.
+@Tag("long")
 class RocksRecoveryTest extends RecoveryTest {
     @TempDir
     private Path folder;
