@@ -76,6 +76,7 @@ Commands:
   ls, list  Lists the nodes of a running cluster, as one of them sees it.
   drain     Makes a node of a running cluster refuse new calls, finish or hand
               over its current ones, and leave.
+  gone      Declares a node dead, without waiting for the failure detector.
   cordon    Keeps new calls away from a running node. Its current calls
               continue.
   uncordon  Lets a cordoned node receive new calls again.

@@ -117,7 +117,7 @@ final class DeadNodeDetector {
         };
     }
 
-    private void declareDead(Row row, long nowMillis) {
+    void declareDead(Row row, long nowMillis) {
         table.move(row, Status.DEAD);
         row.endedAtMillis = nowMillis;
         gossipQueue.add(

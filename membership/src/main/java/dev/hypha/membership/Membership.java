@@ -97,6 +97,18 @@ public final class Membership {
         return resolver.isSuperseded();
     }
 
+    /// Declares another node dead without a suspicion, because an operator knows that it is gone. If it is not, it
+    /// returns as after any such verdict. The effects follow with the next event.
+    ///
+    /// @param node a node that is present; otherwise nothing happens
+    /// @param nowMillis the time, as for events
+    public void declareDead(NodeId node, long nowMillis) {
+        @Nullable Row row = table.row(node);
+        if (row != null && row != table.self() && row.status().isPresent()) {
+            detector.declareDead(row, nowMillis);
+        }
+    }
+
     /// Handles an event.
     ///
     /// @param event what happened

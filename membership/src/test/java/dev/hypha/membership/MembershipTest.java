@@ -91,6 +91,30 @@ class MembershipTest {
         assertEquals(ClusterNode.State.ACTIVE, a.state(B));
     }
 
+    @Test
+    void whoIsDeclaredGoneIsDeadAtOnceAndReturnsIfItObjects() {
+        Driver b = first();
+        Driver a = joining(1, 0);
+        b.on(new Event.Received(A, a.sent.remove()), 1_000);
+        a.on(new Event.Received(B, b.sent.remove()), 1_000);
+
+        b.membership.declareDead(B, 1_001);
+        b.membership.declareDead(A, 1_001);
+        b.on(new Event.Tick(), 1_001);
+        assertEquals(List.of(ClusterNode.State.DEAD, ClusterNode.State.ACTIVE), List.of(b.state(A), b.state(B)));
+
+        for (long now = 1_100; now < 5_000; now += 100) {
+            a.on(new Event.Tick(), now);
+            while (!a.sent.isEmpty()) {
+                b.on(new Event.Received(A, a.sent.remove()), now);
+            }
+            while (!b.sent.isEmpty()) {
+                a.on(new Event.Received(B, b.sent.remove()), now);
+            }
+        }
+        assertEquals(ClusterNode.State.ACTIVE, b.state(A));
+    }
+
     /// The node that answers a joining node may be joining itself, and may not know any other node yet.
     @Test
     void whoJoinedThroughAJoiningNodeGoesOnToAskTheOthers() {

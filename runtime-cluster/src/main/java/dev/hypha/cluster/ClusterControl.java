@@ -127,6 +127,11 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
         LOG.warn("node {}: {}", node.id(), problem);
     }
 
+    boolean declareGone(NodeId other) {
+        LOG.info("node {}: an operator declares {} gone", node.id(), other);
+        return membership.declareGone(other);
+    }
+
     // ---- membership
 
     @Override

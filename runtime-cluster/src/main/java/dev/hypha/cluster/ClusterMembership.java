@@ -17,11 +17,13 @@ import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
     private final Watcher watcher;
     private final BlockingQueue<Event> events = new ArrayBlockingQueue<>(EVENTS_MAX);
     private final Set<NodeId> met = ConcurrentHashMap.newKeySet();
+    private final Queue<NodeId> gone = new ConcurrentLinkedQueue<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
     private final long startedMillis = nowMillis();
@@ -110,6 +113,15 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
         offer(new Event.FactsChanged(facts));
     }
 
+    /// Declares a node dead, and returns whether it was present.
+    boolean declareGone(NodeId node) {
+        boolean wasPresent =
+                view.node(node).filter(known -> known.state().isPresent()).isPresent();
+        gone.add(node);
+        offer(new Event.Tick());
+        return wasPresent;
+    }
+
     @Override
     public void connected(NodeId peer) {
         met.add(peer);
@@ -150,7 +162,11 @@ final class ClusterMembership implements Gossip.Listener, AutoCloseable {
     }
 
     private void step(Turn turn) throws InterruptedException {
-        turn.handle(next());
+        Event event = next();
+        for (NodeId node = gone.poll(); node != null; node = gone.poll()) {
+            core.declareDead(node, nowMillis());
+        }
+        turn.handle(event);
         if (!joined) {
             turn.join();
         }

@@ -8,6 +8,7 @@ import dev.hypha.Explanation;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.NodeFacts;
+import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
@@ -285,6 +286,11 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
             return after;
         });
         return changed.get();
+    }
+
+    /// Declares another node dead, and returns whether it was present.
+    boolean declareGone(NodeId other) {
+        return control.declareGone(other);
     }
 
     // ---- the end

@@ -3,6 +3,7 @@ package dev.hypha.cluster;
 import dev.hypha.ClusterNode;
 import dev.hypha.DrainReport;
 import dev.hypha.NodeFacts;
+import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.Avoidance;
@@ -14,6 +15,8 @@ import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.TaskEventFilter;
+import dev.hypha.core.TaskEventPage;
 import dev.hypha.core.TaskPage;
 import dev.hypha.core.TaskPast;
 import dev.hypha.core.TaskQuery;
@@ -58,6 +61,24 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.change", idempotent = true)
     NodeFacts change(NodeChange change) {
         return started().change(change);
+    }
+
+    /// Declares another node dead in this node's view, and returns whether it was present.
+    @DistributedFunction(name = "dev.hypha.cluster.declare-gone", idempotent = true)
+    boolean declareGone(NodeId other) {
+        return started().declareGone(other);
+    }
+
+    /// See [dev.hypha.core.Inspection#taskEvents].
+    @DistributedFunction(name = "dev.hypha.cluster.task-events", idempotent = true)
+    TaskEventPage taskEvents(long subscription, TaskEventFilter filter, long feed, long from) {
+        return started().inspection().taskEvents(subscription, filter, feed, from);
+    }
+
+    /// Ends a subscription to the events of tasks.
+    @DistributedFunction(name = "dev.hypha.cluster.end-task-events", idempotent = true)
+    boolean endTaskEvents(long subscription) {
+        return started().inspection().endTaskEvents(subscription);
     }
 
     /// Returns the node's view of the cluster.

@@ -22,6 +22,7 @@ import dev.hypha.core.NamedTask;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskPage;
 import dev.hypha.core.TaskPast;
 import dev.hypha.core.TaskQuery;
@@ -375,6 +376,47 @@ public final class Operator {
                 .outcome();
     }
 
+    /// Declares a node dead on all workers and here, without waiting for the failure detector. Its calls end as after
+    /// any loss. If it still runs, it returns by itself. Other clients notice within six seconds.
+    ///
+    /// @param node a node that is gone, such as one whose machine was switched off
+    /// @return for each other worker, whether it still counted the node as present
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<Boolean> declareGone(NodeId node) throws InterruptedException {
+        // This node's own view, because a question could go to the node that is gone.
+        Set<NodeId> others = presentWorkers();
+        others.remove(node);
+        Answers<Boolean> answers = ask(OperationsCalls.declareGone(node), others)
+                .explainingOlder("its version waits for its failure detector");
+        if (others.isEmpty() ? user.isEmpty() : !answers.answered().isEmpty()) {
+            boolean unusedPresence = runtime.declareGone(node);
+        }
+        return answers;
+    }
+
+    /// Reports the tasks that start and end on all workers, and the resources that they take and release. Events that
+    /// happen after this method has returned are reported once, or as a gap; those of one node keep their order.
+    ///
+    /// @param filter selects the events on the nodes, which keep nothing while nobody subscribes
+    /// @param listener is called by one thread, up to a tenth of a second after an event
+    /// @return the subscription, to close it
+    /// @throws InterruptedException if interrupted while waiting for the workers
+    public TaskSubscription subscribe(TaskEventFilter filter, TaskEventListener listener) throws InterruptedException {
+        return TaskSubscription.start(this, filter, listener);
+    }
+
+    /// The workers of this node's view, without asking any.
+    Set<NodeId> presentWorkers() {
+        Set<NodeId> workers = new TreeSet<>();
+        add(List.copyOf(runtime.view().nodes()), workers);
+        only.ifPresent(workers::retainAll);
+        return workers;
+    }
+
+    <R> JoinHandle<R> send(Call<R> question, NodeId node) {
+        return spawn(question.on(ANY.pinnedTo(node)).within(patience));
+    }
+
     private <R> JoinHandle<R> spawn(Call<R> call) {
         return user.isPresent() ? runtime.spawnFor(user.get(), call) : runtime.spawn(call);
     }
@@ -383,7 +425,7 @@ public final class Operator {
     private <R> Answers<R> ask(Call<R> question, Collection<NodeId> nodes) throws InterruptedException {
         Map<NodeId, JoinHandle<R>> asked = new TreeMap<>();
         for (NodeId each : nodes) {
-            asked.put(each, spawn(question.on(ANY.pinnedTo(each)).within(patience)));
+            asked.put(each, send(question, each));
         }
         Map<NodeId, R> answered = new HashMap<>();
         Map<NodeId, Failure> unanswered = new HashMap<>();

@@ -160,6 +160,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         queuedMillis = node.clock().millis() - arrivedMillis;
         int before = setBits(STARTED);
         if ((before & (ANY_STOPPED | ENDED)) == 0) {
+            node.taskEvents().tell(TaskEvent.Kind.STARTED, this, null);
             return true;
         }
         clearBits(STARTED);
@@ -313,6 +314,9 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     final void recordEnd(@Nullable Failure failure) {
         if (node.keepsHistory()) {
             node.history().ended(this, failure);
+        }
+        if (isStarted() || !TaskHistory.isRefusal(failure)) {
+            node.taskEvents().tell(failure == null ? TaskEvent.Kind.COMPLETED : TaskEvent.Kind.FAILED, this, failure);
         }
         tellEnd(failure);
     }

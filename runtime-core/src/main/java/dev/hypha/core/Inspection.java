@@ -211,6 +211,27 @@ public final class Inspection {
                 .orElse(ended));
     }
 
+    // ---- subscribers
+
+    /// Returns the next events of a subscription. The first request begins it; a minute without one ends it.
+    ///
+    /// @param subscription a random number of the subscriber
+    /// @param filter selects the events; that of the first request counts
+    /// @param feed that of the previous page, or 0
+    /// @param from the number after the last event that has arrived
+    /// @return the events
+    public TaskEventPage taskEvents(long subscription, TaskEventFilter filter, long feed, long from) {
+        return node.taskEvents().page(subscription, filter, feed, from);
+    }
+
+    /// Ends a subscription.
+    ///
+    /// @param subscription its number
+    /// @return whether the node had it
+    public boolean endTaskEvents(long subscription) {
+        return node.taskEvents().end(subscription);
+    }
+
     // ---- one task
 
     private Optional<Execution> find(TaskId id) {

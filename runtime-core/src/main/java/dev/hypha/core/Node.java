@@ -113,6 +113,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private void tick() {
         parts.clock().tick();
         parts.history().tick();
+        parts.taskEvents().tick();
         parts.executions().tellNews();
         parts.peers().moves().turn();
         parts.peers().undecided().look();

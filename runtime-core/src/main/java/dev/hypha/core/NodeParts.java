@@ -36,6 +36,7 @@ final class NodeParts {
     private final Gossip gossip = new Gossip();
     private final NodeServices services = new NodeServices(this);
     private final TaskHistory history = new TaskHistory();
+    private final TaskEventFeeds taskEvents = new TaskEventFeeds();
     private final NodeHealth health = new NodeHealth(this);
     private final FutureWaits futureWaits = new FutureWaits(this);
     private final Dispatcher dispatcher;
@@ -145,6 +146,10 @@ final class NodeParts {
 
     Evictions evictions() {
         return evictions;
+    }
+
+    TaskEventFeeds taskEvents() {
+        return taskEvents;
     }
 
     TaskHistory history() {

@@ -104,6 +104,7 @@ final class Reservations {
                 resource(name).free += amount;
                 resource(name).holders.remove(holder);
             });
+            holder.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_RELEASED, holder, null);
             granted = grant(held.keySet());
         }
         granted.forEach(granting);
@@ -161,6 +162,7 @@ final class Reservations {
             resource(name).holders.add(ticket.execution);
         });
         ticket.execution.setBits(Lifecycle.RESERVED);
+        ticket.execution.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_TAKEN, ticket.execution, null);
     }
 
     private void dequeue(Ticket ticket) {

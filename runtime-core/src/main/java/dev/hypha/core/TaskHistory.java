@@ -86,7 +86,7 @@ final class TaskHistory {
     }
 
     /// Whether the call only goes to another node.
-    private static boolean isRefusal(@Nullable Failure failure) {
+    static boolean isRefusal(@Nullable Failure failure) {
         return failure instanceof Failure.NotStarted
                 || failure instanceof Failure.Rejected
                 || failure instanceof Failure.Fenced;

@@ -16,9 +16,12 @@ public final class RuntimeLibrary implements Library {
         List<DeclaredFunction> all = new ArrayList<>(List.of(
                 operation("drain", Needs.DRAIN),
                 operation("change", Needs.ADMINISTER),
+                operation("declare-gone", Needs.ADMINISTER),
                 operation("cancel", Needs.CANCEL)));
         for (String question : List.of(
                 "avoidances",
+                "task-events",
+                "end-task-events",
                 "nodes",
                 "application",
                 "tasks",

@@ -39,6 +39,7 @@ public final class NodeGroup implements CommandGroup {
                 .add("ls", _ -> new NodeListCommand(surroundings))
                 .alias("list", "ls")
                 .add("drain", _ -> new NodeDrainCommand(surroundings))
+                .add("gone", _ -> new NodeGoneCommand(surroundings))
                 .add("cordon", _ -> new NodeCordonCommand(surroundings))
                 .add("uncordon", _ -> new NodeUncordonCommand(surroundings))
                 .add("label", _ -> new NodeLabelCommand(surroundings))

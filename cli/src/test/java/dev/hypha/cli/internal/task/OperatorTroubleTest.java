@@ -76,6 +76,13 @@ class OperatorTroubleTest {
     }
 
     @Test
+    void declaringANodeGoneNeedsThePermission() {
+        Said denied = operator("node", "gone", "a", "--force");
+        assertEquals(1, denied.code(), denied::toString);
+        assertTrue(denied.err().contains("administer"), denied.err());
+    }
+
+    @Test
     void aNodeThatDoesNotAnswerIsNamedAndTheRestIsShown() throws IOException {
         for (List<String> command : List.of(List.of("task", "ls"), List.of("fn", "ls"), List.of("top", "--once"))) {
             Said lenient = operator(command.toArray(String[]::new));
