@@ -396,6 +396,22 @@ tests:
               summary: "A consensus group takes more than 500 MB on node a"
               description: "Its snapshots fail, or its registers hold too much. See the log of the node."
 
+  - name: HyphaSpaceFull fires for node a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_coordination_space_largest_bytes{hypha_node_name="a"}'
+        values: "45000000x20"
+      - series: 'hypha_coordination_space_largest_bytes{hypha_node_name="b"}'
+        values: "20000000x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaSpaceFull
+        exp_alerts:
+          - exp_labels: {severity: warning, hypha_node_name: a}
+            exp_annotations:
+              summary: "A space of registers on node a is near its limit"
+              description: "'hypha coordination spaces' names it. Writes are refused at 48 MB."
+
   - name: HyphaReplicasUnchecked fires for node a, and not for b
     interval: 1m
     input_series:

@@ -272,6 +272,15 @@ groups:
           summary: "A consensus group takes more than 500 MB on node {{ $labels.hypha_node_name }}"
           description: "Its snapshots fail, or its registers hold too much. See the log of the node."
 
+      - alert: HyphaSpaceFull
+        expr: max by (hypha_node_name) (hypha_coordination_space_largest_bytes) > 40e6
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A space of registers on node {{ $labels.hypha_node_name }} is near its limit"
+          description: "'hypha coordination spaces' names it. Writes are refused at 48 MB."
+
       - alert: HyphaReplicasUnchecked
         expr: hypha_coordination_checks_failing > 0
         for: 10m

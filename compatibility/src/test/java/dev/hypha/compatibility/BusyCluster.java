@@ -150,6 +150,16 @@ final class BusyCluster implements AutoCloseable {
     }
 
     /// Waits for a write that begins after this call.
+    /// Whether the group carries out a command that the released version does not know.
+    boolean takesNewCommands() throws InterruptedException {
+        try {
+            return coordination.registers("unused", Long.class).deleteAll("") == 0;
+        } catch (IllegalStateException e) {
+            assertTrue(e.getMessage().startsWith("HYP-COORD-010"), e::getMessage);
+            return false;
+        }
+    }
+
     private void awaitCounting() throws Exception {
         long before = counted.get();
         Eventually.await(() -> counted.get() > before + 1 || counter.isDone());

@@ -1,5 +1,8 @@
 package dev.hypha.compatibility;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,10 +35,12 @@ class ServicesUpgradeTrialTest {
         try (BusyCluster cluster = new BusyCluster(folder)) {
             cluster.found(state);
             for (String node : BusyCluster.NODES) {
+                assertFalse(cluster.takesNewCommands());
                 cluster.drain(node);
                 cluster.start(node, today);
                 cluster.assertWorks();
             }
+            assertTrue(cluster.takesNewCommands());
         }
     }
 

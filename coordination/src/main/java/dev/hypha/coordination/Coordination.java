@@ -8,6 +8,7 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -26,7 +27,8 @@ import java.util.function.Supplier;
 /// consensus group orders all operations of a space, so a write can check a lock of the same space atomically.
 ///
 /// Methods block, honour interruption, and throw a [CoordinationException] at their timeout. The object is thread
-/// safe, and ends with its runtime.
+/// safe, and ends with its runtime. During an upgrade, an operation that a member's release lacks throws an
+/// [IllegalStateException] with `HYP-COORD-010`, and has no effect.
 public interface Coordination {
 
     /// Returns the coordination of a runtime.
@@ -62,12 +64,50 @@ public interface Coordination {
     /// @return the registers
     <V> Registers<V> registers(String space, Class<V> type);
 
+    /// Returns the registers of a space whose values have a generic type, such as `List<Long>`.
+    ///
+    /// @param <V> the type of the values
+    /// @param space as for [#registers(String, Class)]
+    /// @param type such as `new ValueType<List<Long>>() {}`
+    /// @return the registers
+    default <V> Registers<V> registers(String space, ValueType<V> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot read generic types");
+    }
+
+    /// Lists the spaces that have registers.
+    ///
+    /// @return in the order of their names
+    default List<SpaceUsage> spaces() throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot list spaces");
+    }
+
     /// Makes several writes in one space atomically. All conditions refer to the state before the first write.
     ///
     /// @param writes from [Registers#putting] and [Registers#deleting]
     /// @return the revision of the last write; the writes have consecutive revisions
     /// @throws CoordinationException if a condition does not hold; then nothing was written
     long commit(List<Write> writes) throws InterruptedException;
+
+    /// Makes writes like [#commit(List)], at most once for an id. If the id has taken effect, nothing is written
+    /// again and the result is that of the first time. So the call can be repeated after `UNAVAILABLE`.
+    ///
+    /// @param id at most an hour old
+    /// @param writes in one space
+    /// @return the revision of the last write
+    /// @throws CoordinationException of the kind `CONFLICT` also if [#outcome] has ruled the id out
+    default long commit(WriteId id, List<Write> writes) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot identify writes");
+    }
+
+    /// Decides whether a write with an id has taken effect. The answer is final: a write that is still on its way is
+    /// refused from now on.
+    ///
+    /// @param space the space of the write
+    /// @param id at most an hour old
+    /// @return what the commit returned, or would have; empty if it has not taken effect and never will
+    default OptionalLong outcome(String space, WriteId id) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot identify writes");
+    }
 
     /// Takes a lock. Waiters get it in the order of their requests. A lock is not reentrant. One that is taken
     /// inside a distributed function is released when the function ends.
@@ -90,6 +130,24 @@ public interface Coordination {
     ///
     /// @return in the order of their names
     List<LockInfo> locks() throws InterruptedException;
+
+    /// Returns the holder and the waiters of one lock.
+    ///
+    /// @param name as for [#lock]
+    /// @return empty if the lock is free
+    default Optional<LockInfo> lockInfo(String name) throws InterruptedException {
+        return locks().stream().filter(each -> each.name().equals(name)).findAny();
+    }
+
+    /// Takes a lock away from its holder, and gives it to the next waiter. Writes with the old token are refused
+    /// at once. The holder learns of it only at its next renewal, so work that no token protects may overlap.
+    ///
+    /// @param name as for [#lock]
+    /// @param token the holder's token, so that a later holder is not hit
+    /// @return false if the lock is not held with this token
+    default boolean forceRelease(String name, long token) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot release locks by force");
+    }
 
     /// Runs for leader, and runs the work on a thread of its own while this node leads. The work is interrupted
     /// when the leadership is lost. After that, or after an exception, the node runs for leader again and gets a
@@ -138,6 +196,25 @@ public interface Coordination {
     /// @param node a member, which may already be gone
     /// @throws IllegalArgumentException if the node is not a member, or is the last one
     void retire(NodeId node) throws InterruptedException;
+
+    /// Makes a member the leader of a group, until the next election.
+    ///
+    /// @param group its number, as in [#topology]
+    /// @param node a node whose replica of the group runs
+    /// @throws IllegalStateException with `HYP-COORD-011` if the node cannot lead the group
+    default void moveLeader(int group, NodeId node) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot move leaders");
+    }
+
+    /// Makes a replica leave its group, delete its files, and join again with the state of the others. Returns when it
+    /// has withdrawn; [#topology] shows the progress.
+    ///
+    /// @param group its number, as in [#topology]
+    /// @param node the node of the replica
+    /// @throws IllegalStateException with `HYP-COORD-011` unless the group has other replicas, and all of them run
+    default void reload(int group, NodeId node) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot reload replicas");
+    }
 
     /// Returns a view whose operations have another timeout than `coordination.proposal-timeout`.
     ///

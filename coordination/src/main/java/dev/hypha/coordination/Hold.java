@@ -1,9 +1,11 @@
 package dev.hypha.coordination;
 
+import java.time.Duration;
 /// The right to act under a lock. Any thread may use and close it.
 ///
 /// A process can pause right after [#valid] has returned true, and continue when another one holds the lock. So
 /// only a write that checks the [#token] is safe.
+
 public interface Hold extends AutoCloseable {
     /// The name of the lock.
     ///
@@ -24,6 +26,15 @@ public interface Hold extends AutoCloseable {
     ///
     /// @param action runs on a thread of its own
     void onLost(Runnable action);
+
+    /// Renews the lock now, with another TTL that later renewals use too. The token stays. After a failure, this node
+    /// counts with the shorter of the two TTLs.
+    ///
+    /// @param ttl from 500 ms to one day
+    /// @throws CoordinationException of the kind `NOT_HELD` if the hold has ended
+    default void renew(Duration ttl) throws InterruptedException {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot change its TTL");
+    }
 
     /// The condition that lets a write succeed only while this hold lasts.
     ///

@@ -30,9 +30,20 @@ public final class Features {
     /// A draining callee announces that it cuts its calls off.
     public static final long CUT_OFF = 1 << 8;
 
+    /// The node's coordination knows the second format of its requests, log entries and snapshots.
+    public static final long COORDINATION_2 = 1 << 9;
+
     /// All features that this version supports.
-    public static final long ALL =
-            TRACE_CONTEXT | OFFERS | NAMES | KINDS | MESSAGES | AVOIDANCE | LOG_CONTEXT | ORPHANS | CUT_OFF;
+    public static final long ALL = TRACE_CONTEXT
+            | OFFERS
+            | NAMES
+            | KINDS
+            | MESSAGES
+            | AVOIDANCE
+            | LOG_CONTEXT
+            | ORPHANS
+            | CUT_OFF
+            | COORDINATION_2;
 
     private Features() {}
 }

@@ -28,7 +28,12 @@ record Admission(NodeBridge node) {
                 from.hello().runsCalls()
                         ? Optional.empty()
                         : Optional.of(from.identity() + " is a client, and only nodes may act as members");
-            case Request.Compare _ -> nodesOr(Permission.ADMINISTER, from);
+            case Request.Propose(var _, Command.Advance _, var _) ->
+                Optional.of("only the leader of a group skips revisions");
+            case Request.Compare _,
+                    Request.MoveLeader _,
+                    Request.Reload _,
+                    Request.Propose(var _, Command.Revoke _, var _) -> nodesOr(Permission.ADMINISTER, from);
             case Request.Propose(var _, Command command, var _) ->
                 inSpace(from, "write.", command.space(), Permission.ADMINISTER);
             case Request.Read(Query.Turn turn, var _) -> inSpace(from, "write.", turn.space(), Permission.ADMINISTER);

@@ -42,6 +42,10 @@ public final class CoordinationLibrary implements Library {
                 gauge("hypha.coordination.log.size", "By", "Size of the log and the snapshots of this replica on disk.")
                         .by(GROUP),
                 gauge(
+                        "hypha.coordination.space.largest",
+                        "By",
+                        "Size of the largest space on this member; the limit is 48 MB."),
+                gauge(
                         "hypha.coordination.checks.failing",
                         "{group}",
                         "Groups led by this node whose last comparison had a different or missing digest."),

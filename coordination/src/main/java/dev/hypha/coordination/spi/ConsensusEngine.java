@@ -1,5 +1,8 @@
 package dev.hypha.coordination.spi;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 
 /// One node's part of a consensus algorithm. It runs any number of groups. Thread safe.
@@ -54,5 +57,25 @@ public interface ConsensusEngine extends AutoCloseable {
         /// @param context its settings
         /// @return the engine
         ConsensusEngine start(EngineContext context);
+
+        /// Applies what a stopped member has stored of a group to a replica, including the commands that it did not
+        /// know to be committed. Changes no file. An engine without folders keeps this default.
+        ///
+        /// @param <C> the type of commands
+        /// @param folder what [EngineContext#folder] was for the member
+        /// @param group its name
+        /// @param replica an empty replica
+        /// @return empty if the folder has no files of this engine for the group
+        /// @throws IOException if the files cannot be read, or give no state at all
+        default <C> Optional<Replayed> replay(Path folder, String group, Replica<C, ?> replica) throws IOException {
+            return Optional.empty();
+        }
     }
+
+    /// How far [Provider#replay] came.
+    ///
+    /// @param term the term of the last entry
+    /// @param index its position in the log
+    /// @param damage why later entries could not be read; empty if there are none
+    record Replayed(long term, long index, Optional<String> damage) {}
 }

@@ -22,8 +22,10 @@ import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topic;
 import dev.hypha.coordination.TopicStatistics;
 import dev.hypha.coordination.Topology;
+import dev.hypha.coordination.ValueType;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
+import dev.hypha.coordination.WriteId;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,6 +62,10 @@ public abstract class CoordinationContract {
     record Order(String article, Optional<Instant> due, BigDecimal price) {}
 
     record Article(String article) {}
+
+    sealed interface Payment {}
+
+    record Card(String number) implements Payment {}
 
     /// For subclasses.
     protected CoordinationContract() {}
@@ -116,6 +124,117 @@ public abstract class CoordinationContract {
         assertFails(Kind.BAD_VALUE, () -> numbers(there()).get("schlüssel 🔑"));
         assertEquals(
                 Optional.empty(), there().registers(space + "x", Order.class).get("schlüssel 🔑"));
+    }
+
+    @Test
+    void sealedAndGenericValuesArriveEqualOrAreRefused() throws Exception {
+        ValueType<Map<Long, Payment>> type = new ValueType<>() {};
+        Versioned<Map<Long, Payment>> written = here().registers(space, type).put("a", Map.of(1L, new Card("17")));
+        assertEquals(Optional.of(written), there().registers(space, type).get("a"));
+        assertFails(Kind.BAD_VALUE, () -> here().registers(space, Object.class).put("a", List.of(1L)));
+    }
+
+    @Test
+    void updateWithAnOlderTypeKeepsTheNewerFields() throws Exception {
+        Registers<Order> orders = here().registers(space, Order.class);
+        orders.put("a", new Order("tea", Optional.empty(), BigDecimal.TEN));
+        there().registers(space, Article.class).update("a", _ -> new Article("coffee"));
+        assertEquals(
+                new Order("coffee", Optional.empty(), BigDecimal.TEN),
+                orders.get("a").orElseThrow().value());
+    }
+
+    @Test
+    void watchNamesValuesOfAnotherTypeAndGoesOn() throws Exception {
+        Registers<String> texts = here().registers(space, String.class);
+        texts.put("pears", "twelve");
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        try (Subscription _ = numbers(there()).watch("", 0, seen::add, bad -> seen.add(bad.key() + bad.json()))) {
+            assertEquals(
+                    Map.of(), assertInstanceOf(Change.Reset.class, seen.take()).all());
+            texts.put("plums", "few");
+            long revision = numbers(here()).put("apples", 2L).revision();
+            assertEquals(
+                    List.of("pears\"twelve\"", "plums\"few\"", new Change.Put<>("apples", 2L, revision)),
+                    List.of(seen.take(), seen.take(), seen.take()));
+        }
+    }
+
+    @Test
+    void writeWithAnIdTakesEffectOnceAndItsOutcomeIsFinal() throws Exception {
+        List<Write> writes = List.of(numbers(there()).putting("a", 1L, Condition.always()));
+        WriteId made = WriteId.create();
+        long revision = there().commit(made, writes);
+        Versioned<Long> later = numbers(here()).put("a", 2L);
+        assertEquals(revision, here().commit(made, writes));
+        assertEquals(OptionalLong.of(revision), here().outcome(space, made));
+
+        WriteId late = WriteId.create();
+        assertEquals(OptionalLong.empty(), here().outcome(space, late));
+        assertFails(Kind.CONFLICT, () -> there().commit(late, writes));
+        assertEquals(Optional.of(later), numbers(there()).get("a"));
+        assertThrows(IllegalArgumentException.class, () -> here().outcome(space, new WriteId(Instant.EPOCH, 1)));
+    }
+
+    @Test
+    void registersEndWithTheirTtlOrTheirOwner() throws Exception {
+        Registers<Long> numbers = numbers(there());
+        Hold owner = there().lock(lock, LONG, LONG);
+        numbers.putWhile("owned", 1L, owner, Condition.absent());
+        long written = numbers.putFor("brief", 1L, Duration.ofMillis(500), Condition.absent())
+                .revision();
+        BlockingQueue<Change<Long>> seen = new LinkedBlockingQueue<>();
+        try (Subscription _ = numbers.watch("", written, seen::add)) {
+            assertEquals(
+                    "brief", assertInstanceOf(Change.Deleted.class, seen.take()).key());
+            owner.close();
+            assertEquals(
+                    "owned", assertInstanceOf(Change.Deleted.class, seen.take()).key());
+        }
+        assertFails(Kind.NOT_HELD, () -> numbers.putWhile("owned", 1L, owner, Condition.always()));
+    }
+
+    @Test
+    void deletingAPrefixMakesRoomInTheSpace() throws Exception {
+        Registers<Long> numbers = numbers(there());
+        for (String key : List.of("a/1", "a/2", "ab")) {
+            numbers.put(key, 1L);
+        }
+        assertEquals(2, numbers.deleteAll("a/"));
+        assertEquals(Set.of("ab"), numbers.list("").all().keySet());
+        assertEquals(
+                List.of(List.of(1L, 103L, 48L << 20)),
+                there().spaces().stream()
+                        .filter(each -> each.space().equals(space))
+                        .map(each -> List.of((long) each.registers(), each.bytes(), each.limit()))
+                        .toList());
+    }
+
+    @Test
+    void forcedReleasePassesTheLockOnAndHitsNoLaterHolder() throws Exception {
+        Hold hung = here().lock(lock, LONG, LONG);
+        FutureTask<Hold> next = waitFor(there());
+        awaitWaiters(1);
+        assertTrue(there().forceRelease(lock, hung.token()));
+        try (Hold successor = next.get()) {
+            assertFalse(there().forceRelease(lock, hung.token()));
+            assertEquals(successor.token(), here().lockInfo(lock).orElseThrow().token());
+            assertFails(Kind.NOT_HELD, () -> numbers(here()).put("a", 1L, hung.condition()));
+            assertFails(Kind.NOT_HELD, () -> hung.renew(LONG));
+            assertFalse(hung.valid());
+        }
+        assertEquals(Optional.empty(), there().lockInfo(lock));
+    }
+
+    @Test
+    void holderRenewsWithAnotherTtl() throws Exception {
+        try (Hold hold = there().lock(lock, LONG, LONG)) {
+            hold.renew(Duration.ofDays(1));
+            assertTrue(here().lockInfo(lock).orElseThrow().holder().remaining().toHours() > 1);
+            hold.renew(Duration.ofHours(1));
+            assertTrue(here().lockInfo(lock).orElseThrow().holder().remaining().toHours() <= 1);
+            assertTrue(hold.valid());
+        }
     }
 
     @Test

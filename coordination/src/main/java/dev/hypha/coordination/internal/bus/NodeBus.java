@@ -7,9 +7,9 @@ import dev.hypha.coordination.Routing;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topic;
 import dev.hypha.coordination.TopicStatistics;
+import dev.hypha.coordination.internal.json.Json;
 import dev.hypha.coordination.internal.net.Background;
 import dev.hypha.coordination.internal.net.Exchange;
-import dev.hypha.coordination.internal.net.Json;
 import dev.hypha.coordination.internal.net.Message;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Command;
@@ -72,7 +72,7 @@ public final class NodeBus implements EventBus {
 
     @Override
     public <E> void publish(Topic<E> topic, E event) {
-        String json = Json.write(event, topic.name());
+        String json = Json.writeEvent(event, Json.typeOf(topic.type()), topic.name());
         if (Spaces.bytes(json) > Command.Transaction.BYTES_MAX) {
             throw new CoordinationException(
                     CoordinationException.Kind.TOO_LARGE,

@@ -92,7 +92,7 @@ public final class Claims {
             return result instanceof Result.Behind ? result : Result.GONE;
         } catch (InterruptedException | RuntimeException e) {
             // The group may have queued or granted the claim although no answer has come.
-            var unusedReply = claim.release();
+            claim.giveUp();
             throw e;
         }
     }

@@ -12,9 +12,13 @@ import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.ProposalEvent;
 import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.Registers;
+import dev.hypha.coordination.SpaceUsage;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topology;
+import dev.hypha.coordination.ValueType;
 import dev.hypha.coordination.Write;
+import dev.hypha.coordination.WriteId;
+import dev.hypha.coordination.internal.json.Json;
 import dev.hypha.coordination.internal.net.Background;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
@@ -22,16 +26,20 @@ import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Query;
+import dev.hypha.coordination.internal.state.RegisterTable;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.internal.state.Spaces;
+import dev.hypha.coordination.internal.state.WriteOutcomes;
 import dev.hypha.coordination.spi.EngineContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +65,52 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
 
     @Override
     public <V> Registers<V> registers(String space, Class<V> type) {
-        return new SpaceRegisters<>(requester, node.background(), space, type);
+        return new SpaceRegisters<>(requester, node.background(), space, Json.typeOf(type));
+    }
+
+    @Override
+    public <V> Registers<V> registers(String space, ValueType<V> type) {
+        return new SpaceRegisters<>(requester, node.background(), space, Json.typeOf(type.type()));
+    }
+
+    @Override
+    public List<SpaceUsage> spaces() throws InterruptedException {
+        List<SpaceUsage> all = new ArrayList<>();
+        for (Reply reply : requester.askAllGroups(new Request.Read(new Query.Usage(), Reads.LINEARIZABLE))) {
+            for (Result.Size each : ((Result.Usages) Requester.accepted(reply)).spaces()) {
+                int group = Spaces.groupOf(each.space(), requester.router().groups());
+                all.add(new SpaceUsage(
+                        each.space(), group, each.registers(), each.bytes(), RegisterTable.SPACE_BYTES_MAX));
+            }
+        }
+        return all.stream().sorted(Comparator.comparing(SpaceUsage::space)).toList();
+    }
+
+    /// The registers of a space at one moment, without those that end with a TTL or a lock.
+    public List<Result.Cell> lasting(String space) throws InterruptedException {
+        return ((Result.Values) requester.read(new Query.Lasting(space), Reads.LINEARIZABLE)).cells();
+    }
+
+    @Override
+    public long commit(WriteId id, List<Write> writes) throws InterruptedException {
+        return ((Result.Written)
+                        requester.propose(new Command.Identified(checked(id), new Command.Transaction(writes))))
+                .revision();
+    }
+
+    @Override
+    public OptionalLong outcome(String space, WriteId id) throws InterruptedException {
+        return requester.propose(new Command.Settle(space, checked(id))) instanceof Result.Written(long revision)
+                ? OptionalLong.of(revision)
+                : OptionalLong.empty();
+    }
+
+    private static Command.Id checked(WriteId id) {
+        if (Duration.between(id.created(), Instant.now()).abs().compareTo(WriteOutcomes.USABLE) > 0) {
+            throw new IllegalArgumentException("the id of a write can be used for an hour, and this one was created at "
+                    + id.created() + "; the cluster may have forgotten it, so read the registers instead");
+        }
+        return new Command.Id(id.created().toEpochMilli(), id.number());
     }
 
     @Override
@@ -92,6 +145,18 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
                 .flatMap(reply -> ((Result.Locks) Requester.accepted(reply)).locks().stream())
                 .sorted(Comparator.comparing(LockInfo::name))
                 .toList();
+    }
+
+    @Override
+    public Optional<LockInfo> lockInfo(String name) throws InterruptedException {
+        Spaces.checkLock(name);
+        return ((Result.Locks) requester.read(new Query.OneLock(name), Reads.LINEARIZABLE))
+                .locks().stream().findAny();
+    }
+
+    @Override
+    public boolean forceRelease(String name, long token) throws InterruptedException {
+        return requester.propose(new Command.Revoke(name, token)) instanceof Result.Done;
     }
 
     @Override
@@ -191,6 +256,16 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
         commit(leaving.stream()
                 .map(member -> marks.putting(RETIRED + member, true, Condition.always()))
                 .toList());
+    }
+
+    @Override
+    public void moveLeader(int group, NodeId to) throws InterruptedException {
+        requester.order(group, new Request.MoveLeader(to));
+    }
+
+    @Override
+    public void reload(int group, NodeId reloading) throws InterruptedException {
+        requester.order(group, new Request.Reload(reloading));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hypha.coordination.internal.client;
 
+import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
@@ -7,12 +8,14 @@ import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.TaskLocks;
 import dev.hypha.spi.internal.NodeLog;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 
 /// One claim to a lock: first a waiter, then its [Hold].
@@ -29,11 +32,16 @@ final class LockClaim implements Hold {
     private final Requester requester;
     private final Command.Acquire request;
     private final Claims claims;
-    private final long ttlNanos;
+    private final ReentrantLock changingTtl = new ReentrantLock();
     private final List<Runnable> onLost = new ArrayList<>();
     private final CompletableFuture<Reply> released = new CompletableFuture<>();
     private State state = State.WAITING;
     private long token;
+    private volatile long ttlNanos;
+
+    /// Whether a change of the TTL may still be on its way. Guarded by `changingTtl`.
+    private boolean unsettled;
+
     private long confirmedAt = System.nanoTime();
     private boolean renewing;
     private volatile Runnable leaveTask = () -> {};
@@ -49,7 +57,11 @@ final class LockClaim implements Hold {
         this.requester = requester;
         this.request = request;
         this.claims = claims;
-        this.ttlNanos = request.ttl().toNanos() / 100 * (100 - DRIFT_PERCENT);
+        this.ttlNanos = ownNanos(request.ttl());
+    }
+
+    private static long ownNanos(Duration ttl) {
+        return ttl.toNanos() / 100 * (100 - DRIFT_PERCENT);
     }
 
     /// Turns the claim into a hold, after a renewal if most of its TTL is gone. Returns false if it has expired.
@@ -78,6 +90,10 @@ final class LockClaim implements Hold {
         return System.nanoTime() - confirmedAt;
     }
 
+    private synchronized long remaining() {
+        return ttlNanos - age();
+    }
+
     void tick(long now) {
         boolean expired;
         boolean due;
@@ -87,7 +103,7 @@ final class LockClaim implements Hold {
             renewing |= due;
         }
         if (expired) {
-            lose("no renewal was confirmed within its TTL of " + request.ttl().toMillis() + " ms");
+            lose("no renewal was confirmed within its TTL of " + ttlNanos / (100 - DRIFT_PERCENT) / 10_000 + " ms");
         } else if (due) {
             var unusedReply = renew();
         }
@@ -115,6 +131,53 @@ final class LockClaim implements Hold {
                 });
     }
 
+    @Override
+    public void renew(Duration ttl) throws InterruptedException {
+        Command command = new Command.RenewFor(request.claim(), ttl);
+        changingTtl.lockInterruptibly();
+        try {
+            if (unsettled) { // a shorter TTL must not overtake this one
+                Exchange.await(requester.router().afterEarlierProposals());
+            }
+            long before = ttlNanos;
+            long sentAt = System.nanoTime();
+            // The group may use a shorter TTL before its answer is here, or without an answer.
+            if (!countWith(Math.min(before, ownNanos(ttl)), sentAt)) {
+                throw notHeld();
+            }
+            unsettled = true;
+            Result result = requester.propose(command);
+            unsettled = false;
+            if (!(result instanceof Result.Granted)) {
+                lose("the cluster no longer knows it");
+            }
+            synchronized (this) {
+                if (!valid()) {
+                    throw notHeld();
+                }
+                ttlNanos = ownNanos(ttl);
+                confirmedAt = sentAt;
+            }
+        } finally {
+            changingTtl.unlock();
+        }
+    }
+
+    /// Changes the TTL so that the deadline does not move later. Returns false if the hold has ended.
+    private synchronized boolean countWith(long shorterNanos, long now) {
+        if (!valid()) {
+            return false;
+        }
+        confirmedAt = now + Math.min(0, confirmedAt + ttlNanos - now - shorterNanos);
+        ttlNanos = shorterNanos;
+        return true;
+    }
+
+    private CoordinationException notHeld() {
+        return new CoordinationException(
+                CoordinationException.Kind.NOT_HELD, this + " has ended, so it cannot be renewed; take the lock again");
+    }
+
     private void lose(String why) {
         if (end(State.LOST) == State.HELD) {
             claims.countLoss();
@@ -126,6 +189,21 @@ final class LockClaim implements Hold {
     CompletableFuture<Reply> abandon() {
         State unusedBefore = end(State.LOST);
         return released;
+    }
+
+    /// Ends a claim whose request may still be on its way. That request can overtake the release, and take the lock for
+    /// nobody. So the release is sent again once the group would refuse the request.
+    void giveUp() {
+        CompletableFuture<?> earlier = requester.router().afterEarlierProposals();
+        boolean mayBeOvertaken = !earlier.isDone();
+        var unusedReply = release();
+        if (mayBeOvertaken) {
+            var unusedStage = earlier.thenCompose(_ -> sendRelease());
+        }
+    }
+
+    private CompletableFuture<Reply> sendRelease() {
+        return requester.router().propose(new Command.Release(request.claim()), false, requester.timeout());
     }
 
     /// Ends the claim without waiting.
@@ -147,13 +225,10 @@ final class LockClaim implements Hold {
                 onLost.forEach(Thread::startVirtualThread);
             }
         }
-        var unusedStage = requester
-                .router()
-                .propose(new Command.Release(request.claim()), false, requester.timeout())
-                .thenAccept(reply -> {
-                    claims.ended(this);
-                    released.complete(reply);
-                });
+        var unusedStage = sendRelease().thenAccept(reply -> {
+            claims.ended(this);
+            released.complete(reply);
+        });
         return before;
     }
 
@@ -188,7 +263,7 @@ final class LockClaim implements Hold {
     @Override
     public void close() {
         leaveTask.run();
-        long remaining = ttlNanos - age();
+        long remaining = remaining();
         if (remaining <= 0) {
             lose("its TTL had passed when it was closed");
         }

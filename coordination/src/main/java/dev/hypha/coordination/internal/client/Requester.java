@@ -9,6 +9,7 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Result;
+import dev.hypha.coordination.internal.state.Spaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,17 @@ public record Requester(Router router, Duration timeout, Optional<Consumer<Propo
         return accepted(await(router.read(query, reads, timeout)));
     }
 
+    /// Sends an operator's order to the leader of one group.
+    void order(int group, Request.Action action) throws InterruptedException {
+        Result unusedValues =
+                read(new Query.Get(Spaces.SYSTEM, "-"), Reads.LINEARIZABLE); // learns the number of groups
+        if (group < 0 || group >= router.groups()) {
+            throw new IllegalArgumentException(
+                    "there is no group " + group + "; the numbers are 0 to " + (router.groups() - 1));
+        }
+        Result unusedDone = accepted(await(router.send(_ -> group, action, timeout)));
+    }
+
     /// Sends the same request to every group.
     List<Reply> askAllGroups(Request.Action action) throws InterruptedException {
         List<Reply> replies = new ArrayList<>(List.of(await(router.send(_ -> 0, action, timeout))));
@@ -60,6 +72,8 @@ public record Requester(Router router, Duration timeout, Optional<Consumer<Propo
         Result result = ((Reply.Decided) reply).result();
         if (result instanceof Result.Refused(var kind, String why)) {
             throw new CoordinationException(kind, why);
+        } else if (result instanceof Result.NotPossible(String message)) {
+            throw new IllegalStateException(message);
         }
         return result;
     }

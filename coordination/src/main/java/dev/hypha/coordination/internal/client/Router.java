@@ -107,6 +107,15 @@ public final class Router {
         return pending.reply;
     }
 
+    /// Completes when the proposals that are now under way have ended. The group then refuses them if they arrive after
+    /// a proposal that is sent from there on, because that one tells it that nobody waits for them.
+    CompletableFuture<?> afterEarlierProposals() {
+        return Exchange.all(pendingRequests.stream()
+                .filter(pending -> pending.proposes)
+                .map(pending -> pending.ended)
+                .toList());
+    }
+
     /// The number of groups. It is known once a request was answered.
     int groups() {
         return Math.max(1, directory.groups());
@@ -128,6 +137,8 @@ public final class Router {
     /// One request with all its attempts.
     private final class PendingRequest {
         final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        final boolean proposes;
         private final IntUnaryOperator group;
         private final Duration timeout;
         private final long begun = System.nanoTime();
@@ -141,6 +152,7 @@ public final class Router {
         PendingRequest(IntUnaryOperator group, Request.Action action, Duration timeout) {
             this.group = group;
             this.action = action;
+            this.proposes = action instanceof Request.Propose;
             this.timeout = timeout;
         }
 
@@ -176,10 +188,25 @@ public final class Router {
             if (attempt == null || attempt.number() > 1) {
                 refresh();
             }
-            if (attempt != null) {
+            if (attempt != null && needsNewerRelease(attempt.to())) {
+                // The node would drop the request. If it is only a guess, it may be a former member, and an earlier
+                // attempt may have had an effect.
+                boolean isFinal = !proposes || attempt.number() == 1 || hint != null;
+                answered(
+                        attempt,
+                        hint != null,
+                        isFinal
+                                ? Reply.notUpgraded(List.of(attempt.to()))
+                                : Reply.failed("node " + attempt.to() + " runs an older release"));
+            } else if (attempt != null) {
                 var unusedStage = exchange.ask(attempt.to(), attempt.request(), ATTEMPT_TIMEOUT)
                         .thenAccept(answer -> answered(attempt, hint != null, answer));
             }
+        }
+
+        private synchronized boolean needsNewerRelease(NodeId node) {
+            return action.format() > 1
+                    && action.format() > exchange.formatOf(node).orElse(Integer.MAX_VALUE);
         }
 
         private record Attempt(int number, GroupSession session, NodeId to, Request request) {}
@@ -195,6 +222,8 @@ public final class Router {
                 return null;
             }
             boolean waits = action instanceof Request.Compare
+                    || action instanceof Request.MoveLeader
+                    || action instanceof Request.Reload
                     || (action instanceof Request.Read read && read.query().waits());
             nextAt = System.nanoTime() + (waits ? WAITING_RESEND_NANOS : RESEND_NANOS);
             troubles.putIfAbsent(to, "node " + to + " does not answer");
@@ -263,11 +292,14 @@ public final class Router {
             reply.complete(Reply.of(new Result.Refused(kind, why)));
         }
 
-        synchronized void end() {
-            pendingRequests.remove(this);
-            if (session != null && action instanceof Request.Propose propose) {
-                session.end(propose.origin());
+        void end() {
+            synchronized (this) {
+                if (session != null && action instanceof Request.Propose propose) {
+                    session.end(propose.origin());
+                }
             }
+            pendingRequests.remove(this);
+            ended.complete(true);
         }
     }
 }

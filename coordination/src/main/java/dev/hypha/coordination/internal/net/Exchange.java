@@ -2,11 +2,13 @@ package dev.hypha.coordination.internal.net;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.transport.Features;
 import dev.hypha.transport.PeerInfo;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -42,6 +44,17 @@ public final class Exchange {
 
     public Map<NodeId, PeerInfo> peers() {
         return node.peers();
+    }
+
+    /// The latest format of coordination that a node knows, or empty if it is not connected.
+    public OptionalInt formatOf(NodeId other) {
+        if (other.equals(self)) {
+            return OptionalInt.of(2);
+        }
+        @Nullable PeerInfo peer = peers().get(other);
+        return peer == null
+                ? OptionalInt.empty()
+                : OptionalInt.of((peer.features() & Features.COORDINATION_2) == 0 ? 1 : 2);
     }
 
     public boolean send(NodeId to, Message message) {

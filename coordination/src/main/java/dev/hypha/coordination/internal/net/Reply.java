@@ -5,6 +5,7 @@ import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.ProposalEvent;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.spi.GroupState;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,16 @@ public sealed interface Reply {
 
     static Reply of(Result result) {
         return new Decided(result, 0, List.of());
+    }
+
+    /// Refuses a request of format 2.
+    ///
+    /// @param behind the members that are not known to run a release with that format
+    static Reply notUpgraded(Collection<NodeId> behind) {
+        return of(
+                new Result.NotPossible(
+                        "HYP-COORD-010 this operation needs a newer release on all members of its group, and " + behind
+                                + " run an older one or have not been seen yet; upgrade, start or retire them. Nothing was done"));
     }
 
     /// A final result.

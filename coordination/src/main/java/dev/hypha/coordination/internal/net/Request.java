@@ -1,5 +1,6 @@
 package dev.hypha.coordination.internal.net;
 
+import dev.hypha.NodeId;
 import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
@@ -21,7 +22,18 @@ public sealed interface Request {
     record ToGroup(int group, Action action) implements Request {}
 
     /// What a replica is asked to do.
-    sealed interface Action {}
+    sealed interface Action {
+        /// The format that a node must know to read the request.
+        default int format() {
+            return switch (this) {
+                case Propose propose -> propose.command().format();
+                case Read read -> read.query().format();
+                case Order order -> order.verb() == Verb.RELOAD ? 2 : 1;
+                case Compare _ -> 1;
+                case MoveLeader _, Reload _ -> 2;
+            };
+        }
+    }
 
     /// Commits a command.
     ///
@@ -32,6 +44,12 @@ public sealed interface Request {
 
     /// Makes the leader compare the replicas.
     record Compare() implements Action {}
+
+    /// Makes the leader hand the group to a node.
+    record MoveLeader(NodeId node) implements Action {}
+
+    /// Makes the leader order the replica of a node to reload.
+    record Reload(NodeId node) implements Action {}
 
     /// An order from one member to another. It is ignored if the node is now another member.
     ///
@@ -52,6 +70,8 @@ public sealed interface Request {
         /// Delete the replica, which is no longer a member.
         DROP,
         /// Stop answering, because the replica differs from the others.
-        WITHDRAW
+        WITHDRAW,
+        /// Stop answering, because an operator says so.
+        RELOAD
     }
 }

@@ -54,6 +54,7 @@ public final class ClusterServer implements Server {
     private final Replicas replicas;
     private final MemberReports reports;
     private final GroupRebalancer rebalancer;
+    private final OperatorOrders operatorOrders;
     private final Founding founding;
     private final AtomicLong peerChanges = new AtomicLong();
     private final Set<Thread> repeating = ConcurrentHashMap.newKeySet();
@@ -90,6 +91,7 @@ public final class ClusterServer implements Server {
         replicas = new Replicas(folder, engine, exchange);
         reports = new MemberReports(directory, node.runtime(), engine);
         rebalancer = new GroupRebalancer(settings, replicas, reports);
+        operatorOrders = new OperatorOrders(reports, exchange);
         founding = new Founding(replicas.member(), settings.members(), settings.expected(), this::draftFor);
     }
 
@@ -239,8 +241,12 @@ public final class ClusterServer implements Server {
             return execute(group, hosted, order);
         } else if (outvoted) {
             return CompletableFuture.completedFuture(Reply.failed(waiting));
-        } else if (hosted == null || !belongsTo(group, action)) {
+        } else if (hosted == null || !belongsTo(group, action) || threads.isShutdown()) {
             return CompletableFuture.completedFuture(Reply.failed("node " + self + " has no replica of the group"));
+        } else if (action instanceof Request.MoveLeader(NodeId node)) {
+            return CompletableFuture.supplyAsync(() -> operatorOrders.moveLeader(hosted, node), threads);
+        } else if (action instanceof Request.Reload(NodeId node)) {
+            return CompletableFuture.supplyAsync(() -> operatorOrders.reload(hosted, node), threads);
         } else if (!(action instanceof Request.Propose)) {
             return hosted.handle(action);
         }

@@ -1,5 +1,6 @@
 package dev.hypha.coordination.internal.server;
 
+import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.spi.GroupState;
 import dev.hypha.spi.ServiceMetrics;
 import java.util.function.BiConsumer;
@@ -27,6 +28,13 @@ final class GroupMetrics {
                 "lag",
                 (group, state) ->
                         Math.max(0, committed(reports, group) - state.log().applied()));
+        metrics.provide(
+                "hypha.coordination.space.largest",
+                () -> replicas.open().values().stream()
+                        .flatMap(hosted -> hosted.replica().sizes().stream())
+                        .mapToLong(Result.Size::bytes)
+                        .max()
+                        .orElse(0));
         metrics.provide("hypha.coordination.withdrawals", replicas::withdrawals);
         metrics.provide(
                 "hypha.coordination.checks.failing",

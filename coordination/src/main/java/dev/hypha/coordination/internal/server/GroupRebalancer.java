@@ -33,6 +33,7 @@ import org.slf4j.Logger;
 /// Each round does this for each group:
 ///
 /// 1. It hands the leadership over if its own replica has withdrawn, or else starts a [Comparison] if one is due.
+///    It opens its term if no write has done so ([TermOpening]).
 /// 2. If the members must change, it takes the lock, and confirms that it still leads.
 /// 3. It deletes the replicas of former members.
 /// 4. It adds or removes one member.
@@ -55,6 +56,7 @@ final class GroupRebalancer {
     /// Makes one round, and returns whether it has changed a group.
     boolean round(Coordination coordination) throws InterruptedException {
         for (HostedGroup hosted : led()) {
+            hosted.openTerm();
             if (hosted.report().state().health() == GroupState.Health.WITHDRAWN) {
                 Exchange.await(handOver(hosted));
             } else if (hosted.comparison().isDue(settings.duration("check-period"))) {
@@ -106,6 +108,8 @@ final class GroupRebalancer {
         Map<String, Reply.Report> live = live();
         List<String> members = hosted.group().state().members();
         Set<String> healthy = new HashSet<>(live.keySet());
+        healthy.removeIf(
+                member -> !members.contains(member) && !hosted.opening().admits(member));
         Set<String> broken = new HashSet<>();
         Set<String> awaited = new HashSet<>();
         for (String member : members) {
@@ -160,16 +164,24 @@ final class GroupRebalancer {
         }
         Set<String> members = new TreeSet<>(state.members());
         if (adds) {
-            // The replica must exist first, because the leader sends it the log during the change.
-            order(hosted, Request.Verb.HOST, member, state);
-            members.add(member);
+            if (!hosted.opening().beginJoining(member)) {
+                return false;
+            }
+            try {
+                // The replica must exist first, because the leader sends it the log during the change.
+                order(hosted, Request.Verb.HOST, member, state);
+                members.add(member);
+                hosted.group().changeMembers(members).get();
+            } finally {
+                hosted.opening().endJoining();
+            }
         } else if (member.equals(replicas.member())) {
             Exchange.await(handOver(hosted)); // the next leader removes this member
             return false;
         } else {
             members.remove(member);
+            hosted.group().changeMembers(members).get();
         }
-        hosted.group().changeMembers(members).get();
         LOG.info(
                 "group {} has {} {}; its members are {}", hosted.number(), adds ? "added" : "removed", member, members);
         return true;

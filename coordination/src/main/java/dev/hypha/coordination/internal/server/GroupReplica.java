@@ -10,10 +10,12 @@ import dev.hypha.coordination.spi.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
@@ -28,7 +30,7 @@ public final class GroupReplica implements Replica<Entry, Result> {
     /// By what they wait for: a space, a claim, or the id of a digest.
     private final Map<Object, List<Parked>> parked = new HashMap<>();
 
-    private final List<Object> changed = new ArrayList<>();
+    private final Set<Object> changed = new LinkedHashSet<>();
     private StateMachine state;
     private volatile long nextExpiry = Long.MAX_VALUE;
     private volatile Optional<Result.Digested> lastDigest = Optional.empty();
@@ -55,8 +57,6 @@ public final class GroupReplica implements Replica<Entry, Result> {
             if (entry.command() instanceof Command.Digest(long id)) {
                 lastDigest = state.lastDigest();
                 changed.add(id);
-            } else if (result instanceof Result.Written) {
-                changed.add(entry.command().space());
             }
             answers = parked.isEmpty() ? List.of() : wake();
             changed.clear();
@@ -118,6 +118,14 @@ public final class GroupReplica implements Replica<Entry, Result> {
 
     synchronized Entry.Stamp stamp(long term) {
         return clock.stamp(term, System.nanoTime());
+    }
+
+    synchronized int format() {
+        return state.format();
+    }
+
+    List<Result.Size> sizes() {
+        return ((Result.Usages) evaluate(new Query.Usage())).spaces();
     }
 
     long nextExpiry() {

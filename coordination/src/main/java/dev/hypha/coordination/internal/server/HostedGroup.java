@@ -25,6 +25,8 @@ public final class HostedGroup {
     private final GroupReplica replica;
     private final Exchange exchange;
     private final Comparison comparison;
+    private final TermOpening opening;
+    private final SpaceWarnings spaceWarnings = new SpaceWarnings();
     private volatile String withdrawn = "";
 
     /// Only used by the ticker.
@@ -36,6 +38,7 @@ public final class HostedGroup {
         this.replica = replica;
         this.exchange = exchange;
         this.comparison = new Comparison(this, exchange);
+        this.opening = new TermOpening(group, replica, exchange::formatOf);
     }
 
     int number() {
@@ -54,6 +57,10 @@ public final class HostedGroup {
         return comparison;
     }
 
+    TermOpening opening() {
+        return opening;
+    }
+
     CompletableFuture<Reply> handle(Request.Action action) {
         // A comparison needs the digest of each replica, so followers answer this query too.
         if (action instanceof Request.Read(Query.DigestOf digest, var _)) {
@@ -64,14 +71,7 @@ public final class HostedGroup {
             return CompletableFuture.completedFuture(redirect());
         }
         return switch (action) {
-            case Request.Propose(var origin, var command, boolean votes) ->
-                group.propose(new Entry(origin, replica.stamp(term.getAsLong()), command))
-                        .handle((commit, failure) -> failure != null
-                                ? redirect()
-                                : new Reply.Decided(
-                                        commit.result(),
-                                        commit.index(),
-                                        votes ? commit.votes().get() : List.of()));
+            case Request.Propose propose -> proposeInOpenTerm(propose, term.getAsLong());
             case Request.Read(Query query, var _)
             when query.waits() -> replica.await(query).thenApply(Reply::of);
             case Request.Read(Query query, Reads reads) ->
@@ -82,7 +82,44 @@ public final class HostedGroup {
                 });
             case Request.Compare() -> comparison.run();
             case Request.Order _ -> CompletableFuture.completedFuture(Reply.failed("this node takes no orders"));
+            case Request.MoveLeader(NodeId node)
+            when node.equals(exchange.self()) -> CompletableFuture.completedFuture(Reply.DONE);
+            case Request.MoveLeader _, Request.Reload _ ->
+                CompletableFuture.completedFuture(
+                        OperatorOrders.refusal("node " + exchange.self() + " has the only replica of group " + number));
         };
+    }
+
+    private CompletableFuture<Reply> proposeInOpenTerm(Request.Propose propose, long term) {
+        Optional<CompletableFuture<Boolean>> opened = opening.open(term);
+        if (opened.isPresent()) {
+            return opened.get()
+                    .thenCompose(committed ->
+                            committed ? append(propose, term) : CompletableFuture.completedFuture(redirect()));
+        } else if (propose.format() == 1) {
+            return append(propose, term);
+        }
+        // A deposed leader must not refuse what its successor may have done.
+        List<NodeId> behind = opening.behind();
+        return group.confirmLeadership(Reads.LINEARIZABLE)
+                .handle((_, failure) -> failure != null || behind.isEmpty() ? redirect() : Reply.notUpgraded(behind));
+    }
+
+    private CompletableFuture<Reply> append(Request.Propose propose, long term) {
+        return group.propose(new Entry(propose.origin(), replica.stamp(term), propose.command()))
+                .handle((commit, failure) -> failure != null
+                        ? redirect()
+                        : new Reply.Decided(
+                                commit.result(),
+                                commit.index(),
+                                propose.votes() ? commit.votes().get() : List.of()));
+    }
+
+    /// Opens the term of a leader also if nobody writes, so that a watch of a restored group gets its reset.
+    void openTerm() {
+        group.leading().ifPresent(term -> {
+            var unusedStage = opening.open(term);
+        });
     }
 
     CompletableFuture<Reply> propose(Command command) {
@@ -98,7 +135,7 @@ public final class HostedGroup {
         return exchange.ask(EngineContext.nodeOf(member), new Request.ToGroup(number, order), Duration.ofSeconds(10));
     }
 
-    private Reply redirect() {
+    Reply redirect() {
         GroupState state = report().state();
         NodeId self = exchange.self();
         Optional<NodeId> leader = state.leadership().leader().map(EngineContext::nodeOf);
@@ -131,13 +168,14 @@ public final class HostedGroup {
                 replica.lastDigest());
     }
 
-    /// Ends queries that have waited long enough, and lets claims expire.
+    /// Ends queries that have waited long enough, and lets claims and registers expire.
     public void tick(long now) {
         replica.expireQueries(deadline -> now - deadline >= 0);
+        spaceWarnings.tick(now, replica::sizes);
         if (replica.nextExpiry() != Long.MAX_VALUE && expiring.isDone()) {
             OptionalLong term = group.leading();
             if (term.isPresent() && replica.stamp(term.getAsLong()).millis() >= replica.nextExpiry()) {
-                // Claims expire only when an entry is applied, so an idle group needs one.
+                // They expire only when an entry is applied, so an idle group needs one.
                 expiring = propose(new Command.Tick());
             }
         }

@@ -86,26 +86,38 @@ public final class MemberFolder implements AutoCloseable {
         }
     }
 
+    /// Opens the folder of a stopped member, and changes nothing in it.
+    static MemberFolder openForReading(Path folder) {
+        if (!Files.isRegularFile(folder.resolve("member"))) {
+            throw refusal(folder, "has no file 'member'; name the folder that a member had as coordination.folder");
+        }
+        try {
+            // A copy may lack the empty file. No node uses such a folder.
+            FileChannel lock =
+                    FileChannel.open(folder.resolve(Files.exists(folder.resolve("lock")) ? "lock" : "member"));
+            try {
+                if (lock.tryLock(0, Long.MAX_VALUE, true) == null) {
+                    throw new OverlappingFileLockException();
+                }
+                return new MemberFolder(Optional.of(new Locked(folder, lock)), stored(folder));
+            } catch (IOException | RuntimeException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (OverlappingFileLockException e) {
+            throw refusal(folder, "is used by a node; stop it first");
+        } catch (IOException e) {
+            throw refusal(folder, "cannot be read: " + FileTrouble.of(e));
+        }
+    }
+
     private static Content read(Path folder, NodeId node) throws IOException {
-        Path file = folder.resolve("member");
-        if (Files.notExists(file)) {
+        if (Files.notExists(folder.resolve("member"))) {
             Content fresh = newMember(node);
             write(folder, fresh);
             return fresh;
         }
-        byte[] bytes = Files.readAllBytes(file);
-        byte[] body = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
-        if (body.length == 0 || !Arrays.equals(bytes, withChecksum(body))) {
-            throw refusal(
-                    folder,
-                    "has a damaged file 'member'; if a majority of the members is intact, move the folder away, and the node joins as a new member");
-        }
-        Content stored;
-        try {
-            stored = CODEC.decode(body);
-        } catch (WireException e) {
-            throw refusal(folder, "was written by a newer release, which this node must run: " + e.getMessage());
-        }
+        Content stored = stored(folder);
         NodeId owner = EngineContext.nodeOf(stored.member());
         if (!owner.equals(node)) {
             throw refusal(
@@ -114,6 +126,21 @@ public final class MemberFolder implements AutoCloseable {
                             + "', or use another folder");
         }
         return stored;
+    }
+
+    private static Content stored(Path folder) throws IOException {
+        byte[] bytes = Files.readAllBytes(folder.resolve("member"));
+        byte[] body = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
+        if (body.length == 0 || !Arrays.equals(bytes, withChecksum(body))) {
+            throw refusal(
+                    folder,
+                    "has a damaged file 'member'; if a majority of the members is intact, move the folder away, and the node joins as a new member");
+        }
+        try {
+            return CODEC.decode(body);
+        } catch (WireException e) {
+            throw refusal(folder, "was written by a newer release, which this node must run: " + e.getMessage());
+        }
     }
 
     private static void write(Path folder, Content content) throws IOException {

@@ -24,6 +24,9 @@ import org.slf4j.Logger;
 /// Opens, creates and deletes the replicas of a member, and keeps its [MemberFolder] in step. Thread safe; the
 /// methods that change something block for the disk.
 final class Replicas implements AutoCloseable {
+    /// Revision 0 asks a watch for a reset.
+    static final long FIRST_REVISION = 1;
+
     private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final String FILES_MISSING = "its files are missing";
 
@@ -117,7 +120,7 @@ final class Replicas implements AutoCloseable {
     }
 
     private void openOne(int number, Set<String> members) {
-        GroupReplica replica = new GroupReplica(1); // revision 0 asks a watch for a reset
+        GroupReplica replica = new GroupReplica(FIRST_REVISION);
         open.put(
                 number,
                 new HostedGroup(number, engine.open(Integer.toString(number), members, replica), replica, exchange));
@@ -143,6 +146,12 @@ final class Replicas implements AutoCloseable {
                     exchange.self());
             hosted.withdraw("it differs from the majority");
             withdrawals.increment();
+        } else if (order.verb() == Request.Verb.RELOAD && hosted != null) {
+            LOG.info(
+                    "the replica of group {} on node {} withdraws and reloads, as an operator has asked",
+                    number,
+                    exchange.self());
+            hosted.withdraw("an operator has asked it to reload");
         } else if (order.verb() == Request.Verb.DROP) {
             // Until the folder no longer lists the group, it counts as missing, so that a failed deletion does not open
             // what is left of it.

@@ -16,6 +16,14 @@ public sealed interface Command {
         return Spaces.SYSTEM;
     }
 
+    /// The format that a replica must know to apply the command.
+    default int format() {
+        return switch (this) {
+            case Transaction _, Acquire _, Renew _, Release _, Tick _, Digest _ -> 1;
+            case Advance _, Identified _, Settle _, Expiring _, Owned _, DeletePrefix _, RenewFor _, Revoke _ -> 2;
+        };
+    }
+
     /// Writes registers of one space atomically.
     record Transaction(List<Write> writes) implements Command {
         /// The limit for the values, and for an event.
@@ -81,8 +89,7 @@ public sealed interface Command {
     /// @param id a random number that only the claimant knows
     record Claim(String lock, long id) {
         public Claim {
-            Spaces.checkKey(lock);
-            Spaces.checkSpace(Spaces.ofLock(lock));
+            Spaces.checkLock(lock);
         }
     }
 
@@ -99,6 +106,10 @@ public sealed interface Command {
         private static final Duration TTL_MAX = Duration.ofDays(1);
 
         public Acquire {
+            checkTtl(ttl);
+        }
+
+        private static void checkTtl(Duration ttl) {
             if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
                 throw new IllegalArgumentException("the TTL of a lock must be from 500 ms to one day, was " + ttl);
             }
@@ -131,4 +142,83 @@ public sealed interface Command {
 
     /// Makes each replica compute the digest of its state, and remember it under the id.
     record Digest(long id) implements Command {}
+
+    /// Lets revisions and tokens continue above a number, and puts the group into format 2.
+    record Advance(long floor) implements Command {}
+
+    /// A [dev.hypha.coordination.WriteId] as it is stored.
+    record Id(long createdMillis, long number) {}
+
+    /// A transaction that takes effect at most once for its id.
+    record Identified(Id id, Transaction transaction) implements Command {
+        @Override
+        public String space() {
+            return transaction.space();
+        }
+    }
+
+    /// Answers whether an id has taken effect, and rules it out if not.
+    record Settle(String space, Id id) implements Command {
+        public Settle {
+            Spaces.checkSpace(space);
+        }
+    }
+
+    /// A transaction whose registers are deleted after a time.
+    record Expiring(Transaction transaction, Duration ttl) implements Command {
+        private static final Duration TTL_MAX = Duration.ofDays(365);
+
+        public Expiring {
+            if (ttl.compareTo(Acquire.TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
+                throw new IllegalArgumentException("the TTL of a register must be from 500 ms to 365 days, was " + ttl);
+            }
+        }
+
+        @Override
+        public String space() {
+            return transaction.space();
+        }
+    }
+
+    /// A transaction whose registers are deleted when a hold ends.
+    record Owned(Transaction transaction, Condition.Held owner) implements Command {
+
+        @Override
+        public String space() {
+            return transaction.space();
+        }
+    }
+
+    record DeletePrefix(String space, String prefix) implements Command {
+        public DeletePrefix {
+            Spaces.checkSpace(space);
+            if (!prefix.isEmpty()) {
+                Spaces.checkKey(prefix);
+            }
+        }
+    }
+
+    /// Gives a claim another TTL, and begins it.
+    record RenewFor(Claim claim, Duration ttl) implements Command {
+        public RenewFor {
+            Acquire.checkTtl(ttl);
+        }
+
+        @Override
+        public String space() {
+            return Spaces.ofLock(claim.lock());
+        }
+    }
+
+    /// Ends the hold that has a token, for an operator.
+    record Revoke(String lock, long token) implements Command {
+        public Revoke {
+            Spaces.checkLock(lock);
+        }
+
+        @Override
+        public String space() {
+            return Spaces.ofLock(lock);
+        }
+    }
 }

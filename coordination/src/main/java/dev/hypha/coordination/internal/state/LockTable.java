@@ -3,17 +3,18 @@ package dev.hypha.coordination.internal.state;
 import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.internal.state.Command.Claim;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The locks of a group. Each has a queue of claims, whose first one holds it. Waiters expire like holders, so a lock
@@ -24,6 +25,7 @@ public final class LockTable {
             .thenComparingLong(lease -> lease.claim().id())
             .thenComparing(lease -> lease.claim().lock()));
     private final Consumer<Claim> settled;
+    private final LongConsumer holdEnded;
     private long lastToken;
 
     /// A claim in a queue.
@@ -38,8 +40,9 @@ public final class LockTable {
 
     public record Image(long lastToken, List<Lease> leases) {}
 
-    /// Creates a table that reports each claim that is granted or removed.
-    LockTable(Image image, Consumer<Claim> settled) {
+    /// Creates a table that reports each claim that is granted or removed, and the token of each hold that ends.
+    LockTable(Image image, Consumer<Claim> settled, LongConsumer holdEnded) {
+        this.holdEnded = holdEnded;
         this.settled = settled;
         this.lastToken = image.lastToken();
         image.leases().forEach(this::put);
@@ -78,6 +81,25 @@ public final class LockTable {
                     now + lease.request().ttl().toMillis()));
         }
         return status(claim);
+    }
+
+    Result renewFor(Claim claim, Duration ttl, long now) {
+        @Nullable Lease lease = find(claim);
+        if (lease != null) {
+            Command.Acquire request = new Command.Acquire(
+                    claim, ttl, lease.request().owner(), lease.request().queue());
+            put(new Lease(request, lease.token(), lease.since(), now + ttl.toMillis()));
+        }
+        return status(claim);
+    }
+
+    Result revoke(String lock, long token, long now) {
+        @Nullable Lease holder = first(lock);
+        return holder != null && holder.token() == token ? release(holder.claim(), now) : Result.GONE;
+    }
+
+    void advance(long floor) {
+        lastToken = Math.max(lastToken, floor);
     }
 
     Result release(Claim claim, long now) {
@@ -120,22 +142,26 @@ public final class LockTable {
     }
 
     List<LockInfo> list(long now) {
-        List<LockInfo> all = new ArrayList<>();
-        queues.forEach((name, queue) -> {
+        return queues.keySet().stream()
+                .flatMap(lock -> describe(lock, now).stream())
+                .toList();
+    }
+
+    Optional<LockInfo> describe(String lock, long now) {
+        return Optional.ofNullable(queues.get(lock)).map(queue -> {
             List<LockInfo.Claimant> claimants = queue.values().stream()
                     .map(lease -> new LockInfo.Claimant(
                             lease.request().owner().node(),
-                                    lease.request().owner().task(),
+                            lease.request().owner().task(),
                             Duration.ofMillis(Math.max(0, now - lease.since())),
-                                    Duration.ofMillis(Math.max(0, lease.expiry() - now))))
+                            Duration.ofMillis(Math.max(0, lease.expiry() - now))))
                     .toList();
-            all.add(new LockInfo(
-                    name,
+            return new LockInfo(
+                    lock,
                     queue.sequencedValues().getFirst().token(),
                     claimants.getFirst(),
-                    claimants.subList(1, claimants.size())));
+                    claimants.subList(1, claimants.size()));
         });
-        return all;
     }
 
     private void grant(String lock, long now) {
@@ -174,5 +200,8 @@ public final class LockTable {
         }
         byExpiry.remove(lease);
         settled.accept(lease.claim());
+        if (lease.token() != 0) {
+            holdEnded.accept(lease.token());
+        }
     }
 }

@@ -13,6 +13,14 @@ public sealed interface Query {
         return this instanceof ChangesAfter || this instanceof Turn || this instanceof DigestOf;
     }
 
+    /// The format that a replica must know to answer the query.
+    default int format() {
+        return switch (this) {
+            case Get _, Range _, ChangesAfter _, Turn _, AllLocks _, DigestOf _ -> 1;
+            case OneLock _, Usage _, Lasting _ -> 2;
+        };
+    }
+
     record Get(String space, String key) implements Query {}
 
     record Range(String space, String prefix) implements Query {}
@@ -31,4 +39,17 @@ public sealed interface Query {
     record AllLocks() implements Query {}
 
     record DigestOf(long id) implements Query {}
+
+    record OneLock(String lock) implements Query {
+        @Override
+        public String space() {
+            return Spaces.ofLock(lock);
+        }
+    }
+
+    /// Answered with [Result.Usages].
+    record Usage() implements Query {}
+
+    /// All registers of a space, except those that end with a TTL or a lock.
+    record Lasting(String space) implements Query {}
 }

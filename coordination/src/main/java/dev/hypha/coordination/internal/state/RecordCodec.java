@@ -24,19 +24,24 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts a tree of records to bytes and back. Only the types that the root type declares can be read.
 ///
-/// The bytes begin with [#VERSION]. Components follow in order. Numbers are variable-length; texts, lists and maps
+/// The bytes begin with the version. Components follow in order. Numbers are variable-length; texts, lists and maps
 /// have their length in front. An alternative of a sealed type begins with 14 bits of the hash of its simple name,
 /// and an enum constant is its name.
 public final class RecordCodec<T> {
-    private static final int VERSION = 1;
     private static final int TAG_MASK = 0x3fff;
 
     private final Class<T> root;
+    private final int version;
     private final Map<Class<?>, Form> forms = new HashMap<>();
 
     private record Form(BiConsumer<Object, ByteOutput> writer, Function<ByteInput, Object> reader) {}
 
     public RecordCodec(Class<T> root) {
+        this(root, 1);
+    }
+
+    RecordCodec(Class<T> root, int version) {
+        this.version = version;
         this.root = root;
         forms.put(long.class, new Form((value, out) -> out.number((Long) value), ByteInput::number));
         forms.put(int.class, new Form((value, out) -> out.number((Integer) value), in -> Math.toIntExact(in.number())));
@@ -54,19 +59,24 @@ public final class RecordCodec<T> {
 
     public byte[] encode(T value) {
         ByteOutput out = new ByteOutput();
-        out.number(VERSION);
+        out.number(version);
         form(root).writer().accept(value, out);
         return out.bytes();
+    }
+
+    /// Whether bytes begin with the version of this codec.
+    boolean reads(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == version;
     }
 
     /// Reads a value, or throws a [WireException].
     public T decode(byte[] bytes) {
         ByteInput in = new ByteInput(bytes);
         try {
-            long version = in.number();
-            if (version != VERSION) {
+            long found = in.number();
+            if (found != version) {
                 throw new IllegalArgumentException(
-                        "it has format version " + version + ", and this release reads " + VERSION);
+                        "it has format version " + found + ", and this release reads " + version);
             }
             T value = root.cast(form(root).reader().apply(in));
             in.expectEnd();

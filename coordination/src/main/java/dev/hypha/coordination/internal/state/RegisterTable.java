@@ -13,13 +13,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The registers of a group, and their recent changes. The changes serve watches and are not part of snapshots.
 public final class RegisterTable {
     /// A space must fit into one message, and the limit is part of the stored format: all replicas must refuse the
     /// same writes.
-    static final long SPACE_BYTES_MAX = 48 << 20;
+    public static final long SPACE_BYTES_MAX = 48 << 20;
 
     static final long HISTORY_BYTES_MAX = 1 << 20;
 
@@ -34,6 +35,9 @@ public final class RegisterTable {
     /// The space of each remembered change, oldest first.
     private final Queue<Space> history = new ArrayDeque<>();
 
+    private final Lifetimes lifetimes;
+    private final SkippedRevisions skippedRevisions;
+    private final Consumer<String> changed;
     private final long firstRevision;
     private long revision;
     private long historyBytes;
@@ -41,6 +45,7 @@ public final class RegisterTable {
     public record Image(long firstRevision, long revision, Map<String, Result.Values> spaces) {}
 
     private static final class Space {
+        final String name;
         final NavigableMap<String, Cell> cells = new TreeMap<>();
         final Deque<Cell> changes = new ArrayDeque<>();
         long bytes;
@@ -49,17 +54,22 @@ public final class RegisterTable {
         /// `changes` has everything after this revision.
         long knownAfter;
 
-        Space(long revision) {
+        Space(String name, long revision) {
+            this.name = name;
             changedAt = revision;
             knownAfter = revision;
         }
     }
 
-    RegisterTable(Image image) {
+    /// Creates a table that reports the space of each change.
+    RegisterTable(Image image, Lifetimes lifetimes, SkippedRevisions skippedRevisions, Consumer<String> changed) {
+        this.lifetimes = lifetimes;
+        this.skippedRevisions = skippedRevisions;
+        this.changed = changed;
         firstRevision = image.firstRevision();
         revision = image.revision();
         image.spaces().forEach((name, values) -> {
-            Space space = new Space(values.revision());
+            Space space = new Space(name, values.revision());
             for (Cell cell : values.cells()) {
                 space.cells.put(cell.key(), cell);
                 space.bytes += bytes(cell);
@@ -82,11 +92,8 @@ public final class RegisterTable {
         for (Write write : transaction.writes()) {
             @Nullable Cell before = space.cells.get(write.key());
             for (Condition each : write.condition().parts()) {
-                if (each instanceof Condition.Held(String lock, long token) && !locks.isHeld(lock, token)) {
-                    return new Result.Refused(
-                            Kind.NOT_HELD,
-                            "the write of '" + write.key() + "' was refused, because the lock '" + lock
-                                    + "' is not held with token " + token + "; take the lock again, and read again");
+                if (each instanceof Condition.Held held && !locks.isHeld(held.lock(), held.token())) {
+                    return notHeld(write.key(), held);
                 }
                 conflict = conflict != null ? conflict : conflict(write.key(), each, before);
             }
@@ -108,6 +115,13 @@ public final class RegisterTable {
         return new Result.Written(revision);
     }
 
+    static Result notHeld(String key, Condition.Held held) {
+        return new Result.Refused(
+                Kind.NOT_HELD,
+                "the write of '" + key + "' was refused, because the lock '" + held.lock() + "' is not held with token "
+                        + held.token() + "; take the lock again, and read again");
+    }
+
     private static Result.@Nullable Refused conflict(String key, Condition condition, @Nullable Cell cell) {
         if (condition instanceof Condition.Absent && cell != null) {
             return new Result.Refused(
@@ -123,6 +137,23 @@ public final class RegisterTable {
         return null;
     }
 
+    void delete(String space, String key) {
+        store(space(space), new Cell(key, Optional.empty(), ++revision));
+    }
+
+    Result deleteAll(String space, String prefix) {
+        List<Cell> cells = range(space, prefix).cells();
+        cells.forEach(cell -> delete(space, cell.key()));
+        return new Result.Removed(cells.size());
+    }
+
+    void advance(long floor) {
+        if (floor > revision) {
+            skippedRevisions.add(new SkippedRevisions.Gap(revision, floor));
+            revision = floor;
+        }
+    }
+
     private void store(Space space, Cell cell) {
         if (cell.json().isPresent()) {
             space.bytes += bytes(cell) - bytes(space.cells.put(cell.key(), cell));
@@ -132,6 +163,8 @@ public final class RegisterTable {
             return;
         }
         space.changedAt = cell.revision();
+        lifetimes.remove(space.name, cell.key());
+        changed.accept(space.name);
         space.changes.add(cell);
         history.add(space);
         for (historyBytes += weight(cell); historyBytes > HISTORY_BYTES_MAX; ) {
@@ -152,7 +185,7 @@ public final class RegisterTable {
         return new Result.Values(revision, cell == null ? List.of() : List.of(cell));
     }
 
-    Result range(String space, String prefix) {
+    Result.Values range(String space, String prefix) {
         List<Cell> cells = new ArrayList<>();
         for (Cell cell : space(space).cells.tailMap(prefix).values()) {
             if (!cell.key().startsWith(prefix)) {
@@ -163,9 +196,24 @@ public final class RegisterTable {
         return new Result.Values(revision, cells);
     }
 
+    Result lasting(String space) {
+        return new Result.Values(
+                revision,
+                space(space).cells.values().stream()
+                        .filter(cell -> !lifetimes.ends(space, cell.key()))
+                        .toList());
+    }
+
+    Result usage() {
+        return new Result.Usages(spaces.values().stream()
+                .filter(space -> !space.cells.isEmpty())
+                .map(space -> new Result.Size(space.name, space.cells.size(), space.bytes))
+                .toList());
+    }
+
     Result changes(Query.ChangesAfter query) {
         Space space = space(query.space());
-        if (query.revision() < space.knownAfter) {
+        if (query.revision() < space.knownAfter || skippedRevisions.contains(query.revision())) {
             return range(query.space(), query.prefix());
         }
         List<Cell> found = new ArrayList<>();
@@ -179,14 +227,15 @@ public final class RegisterTable {
                 skipped++;
             }
         }
-        return found.isEmpty() && skipped < SKIPPED_MAX
+        // An idle watch is also moved past skipped revisions, of which only the latest are remembered exactly.
+        return found.isEmpty() && skipped < SKIPPED_MAX && !skippedRevisions.anyAfter(query.revision())
                 ? Result.NOT_YET
                 : new Result.Changes(revision, found.reversed());
     }
 
     private Space space(String name) {
         @Nullable Space space = spaces.get(name);
-        return space != null ? space : new Space(firstRevision);
+        return space != null ? space : new Space(name, firstRevision);
     }
 
     private static long bytes(@Nullable Cell cell) {

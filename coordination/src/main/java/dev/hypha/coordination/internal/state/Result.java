@@ -38,6 +38,18 @@ public sealed interface Result {
 
     record Digested(long index, String digest) implements Result {}
 
+    record Removed(int registers) implements Result {}
+
+    /// The spaces of a group that have registers.
+    record Usages(List<Size> spaces) implements Result {}
+
+    record Size(String space, int registers, long bytes) {}
+
+    /// The cluster is not in a state in which it can do this. Nothing was done.
+    ///
+    /// @param message with its code
+    record NotPossible(String message) implements Result {}
+
     /// A register after a write.
     ///
     /// @param json empty if it was deleted

@@ -29,6 +29,11 @@ public final class Spaces {
         return slash < 0 ? lock : lock.substring(0, slash);
     }
 
+    public static void checkLock(String lock) {
+        checkKey(lock);
+        checkSpace(ofLock(lock));
+    }
+
     public static void checkSpace(String space) {
         boolean valid = !space.isEmpty() && space.length() <= SPACE_LENGTH_MAX;
         for (int i = 0; valid && i < space.length(); i++) {

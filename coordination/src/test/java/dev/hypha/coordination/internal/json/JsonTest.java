@@ -1,4 +1,4 @@
-package dev.hypha.coordination.internal.net;
+package dev.hypha.coordination.internal.json;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
