@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -51,6 +53,7 @@ final class RatisDivision<C, R> {
     private final RaftGroup group;
     private final Replica<C, R> replica;
     private final long snapshotBytes;
+    private final SyncedMark synced;
     private final LongAdder elections = new LongAdder();
     private volatile @Nullable Running<C, R> running;
     private volatile GroupState stopped = GroupState.stopped(GroupState.Health.FAILED, "it is starting");
@@ -76,6 +79,7 @@ final class RatisDivision<C, R> {
                 idOf(name), members.stream().map(MemberAddresses::peer).toList());
         this.replica = replica;
         this.snapshotBytes = context.snapshotBytes();
+        this.synced = new SyncedMark(folderOf(context, name));
     }
 
     static RaftGroupId idOf(String name) {
@@ -83,7 +87,11 @@ final class RatisDivision<C, R> {
     }
 
     static Path folderOf(EngineContext context, String name) {
-        return context.folder().resolve(idOf(name).getUuid().toString());
+        return folderOf(context.folder(), name);
+    }
+
+    static Path folderOf(Path engineFolder, String name) {
+        return engineFolder.resolve(idOf(name).getUuid().toString());
     }
 
     static boolean isStored(EngineContext context, String name) {
@@ -154,9 +162,37 @@ final class RatisDivision<C, R> {
             snapshot = server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
                     CLIENT, server.getId(), group.getGroupId(), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1));
         }
+        running().ifPresent(this::markSynced);
         if (now - measureAt >= 0) {
             measureAt = now + MEASURE_NANOS;
             bytes = size(folderOf(context, name).toFile());
+        }
+    }
+
+    /// Only committed entries count, because a leader may replace the others.
+    private void markSynced(Running<C, R> current) {
+        RaftLog log = current.raft().getRaftLog();
+        try {
+            synced.write(Math.min(log.getLastCommittedIndex(), log.getFlushIndex()));
+        } catch (IOException e) {
+            LOG.debug("the mark of group {} lags; its log reports a failing disk", name, e);
+        }
+    }
+
+    /// Returns false if the files cannot be used now.
+    private boolean repairLog() {
+        try {
+            for (String change :
+                    isStored(context, name) ? LogRepair.repair(folderOf(context, name)) : List.<String>of()) {
+                LOG.warn(
+                        "member {} was stopped while it wrote the log of group {}: {}", context.member(), name, change);
+            }
+            return true;
+        } catch (IOException e) {
+            fail(
+                    hasFailed ? GroupState.Health.WITHDRAWN : GroupState.Health.FAILED,
+                    "it cannot be loaded: " + cause(e));
+            return false;
         }
     }
 
@@ -167,6 +203,8 @@ final class RatisDivision<C, R> {
             return;
         } else if (hasRun && !isStored(context, name)) {
             fail(GroupState.Health.WITHDRAWN, "its files are missing");
+            return;
+        } else if (!repairLog()) {
             return;
         }
         var added = server.groupManagementAsync(

@@ -4,6 +4,8 @@ import dev.hypha.coordination.spi.Replica;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -76,17 +78,26 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         return Message.valueOf(UnsafeByteOperations.unsafeWrap(entry.array()));
     }
 
+    /// Empty for an entry of Raft's own.
+    static List<byte[]> commandsOf(LogEntryProto entry) {
+        ByteBuffer bytes = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+        List<byte[]> commands = new ArrayList<>();
+        while (bytes.hasRemaining()) {
+            commands.add(new byte[bytes.getInt()]);
+            bytes.get(commands.getLast());
+        }
+        return commands;
+    }
+
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        ByteBuffer commands = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
-        bytesSinceSnapshot.addAndGet(ENTRY_BYTES + (long) commands.remaining());
+        bytesSinceSnapshot.addAndGet(ENTRY_BYTES
+                + (long) entry.getStateMachineLogEntry().getLogData().size());
         long age = transaction.getStateMachineContext() instanceof Long received ? System.nanoTime() - received : 0;
         List<R> results = new ArrayList<>();
         try {
-            while (commands.hasRemaining()) {
-                byte[] command = new byte[commands.getInt()];
-                commands.get(command);
+            for (byte[] command : commandsOf(entry)) {
                 results.add(replica.apply(entry.getIndex(), replica.decode(command), age));
             }
         } catch (RuntimeException e) {
@@ -145,6 +156,11 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         if (latest.hasMd5()) {
             MD5FileUtil.verifySavedMD5(file.toFile(), MD5FileUtil.computeMd5ForFile(file.toFile()));
         }
+        // Ratis does not wait for the disk when it stores a leader's snapshot, which replaces the log.
+        try (FileChannel received = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            received.force(true);
+        }
+        forceFolderOf(file);
         replica.restore(Files.readAllBytes(file));
         setLastAppliedTermIndex(latest.getTermIndex());
         bytesSinceSnapshot.set(0);
@@ -170,6 +186,7 @@ final class RatisMachine<C, R> extends BaseStateMachine {
             MD5Hash checksum = MD5FileUtil.computeMd5ForFile(temporary.toFile());
             MD5FileUtil.saveMD5File(file, checksum);
             Files.move(temporary, file.toPath(), StandardCopyOption.ATOMIC_MOVE);
+            forceFolderOf(temporary); // Ratis deletes the log next
             storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), checksum), last));
         } finally {
             Files.deleteIfExists(temporary);
@@ -177,6 +194,14 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         bytesSinceSnapshot.set(0);
         snapshotAt = System.nanoTime();
         return last.getIndex();
+    }
+
+    private static void forceFolderOf(Path file) throws IOException {
+        try (FileChannel folder = FileChannel.open(file.resolveSibling("."))) {
+            folder.force(true);
+        } catch (AccessDeniedException e) {
+            // Windows cannot open a folder
+        }
     }
 
     @Override

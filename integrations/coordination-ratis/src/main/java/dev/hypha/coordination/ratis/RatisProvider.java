@@ -2,6 +2,11 @@ package dev.hypha.coordination.ratis;
 
 import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
+import dev.hypha.coordination.spi.Replica;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.util.ExitUtils;
 
@@ -28,6 +33,17 @@ public final class RatisProvider implements ConsensusEngine.Provider {
         }
         keepJvmAlive();
         return new RatisEngine(context);
+    }
+
+    @Override
+    public <C> Optional<ConsensusEngine.Replayed> replay(Path folder, String group, Replica<C, ?> replica)
+            throws IOException {
+        Path files = RatisDivision.folderOf(folder, group);
+        if (Files.notExists(files.resolve("current"))) {
+            return Optional.empty();
+        }
+        requireUnsafe();
+        return Optional.of(StoredGroup.replay(files, replica));
     }
 
     /// Ratis' protobuf would otherwise fail at the first entry of a log, which looks like a damaged replica.
