@@ -24,7 +24,7 @@ policy Writes, checks and tests policies, which say who may do what on the nodes
 job Runs and manages graph jobs and streams on a cluster.
 plan Rolls changes out to tenants in stages, and takes them back.
 coordination Shows and manages the consensus groups of a cluster.
-lock Shows the locks of a cluster.
+lock Shows and releases the locks of a cluster.
 register Reads, writes and watches the registers of a cluster.
 topic Shows the events of a cluster's bus.
 END_OF_TEXT
@@ -363,12 +363,23 @@ Usage: hypha coordination [-h] [COMMAND]
 Shows and manages the consensus groups of a cluster.
   -h, --help   Show this help and exit.
 Commands:
-  status  Shows the consensus groups: leaders, members, lag, sizes of logs, and
-            the latest digests.
-  check   Compares the replicas of all groups now. One that differs from the
-            majority reloads.
-  retire  Moves all groups away from a member, and waits until it can be
-            switched off for good.
+  status   Shows the consensus groups: leaders, members, lag, sizes of logs,
+             and the latest digests.
+  check    Compares the replicas of all groups now. One that differs from the
+             majority reloads.
+  retire   Moves all groups away from a member, and waits until it can be
+             switched off for good.
+  lead     Makes a member the leader of its groups, until the next election. No
+             node has to drain.
+  reload   Makes the replicas of a member delete their files and load the state
+             of the others, one after the other.
+  spaces   Lists the spaces that have registers, and how full they are.
+  backup   Copies all registers of a running cluster into a file, each space as
+             it was at one moment.
+  restore  Writes the registers of a backup into a running cluster, with new
+             revisions.
+  export   Makes a backup from the folders of stopped members, for a cluster
+             that has lost its majority.
 
 docs/coordination.md explains them.
 END_OF_TEXT
@@ -377,11 +388,12 @@ END_OF_TEXT
 usage_lock() {
     cat <<'END_OF_TEXT'
 Usage: hypha lock [-h] [COMMAND]
-Shows the locks of a cluster.
+Shows and releases the locks of a cluster.
   -h, --help   Show this help and exit.
 Commands:
   ls, list  Lists the locks that are taken, their holders, and who waits for
               them.
+  release   Takes a lock away from its holder, and gives it to the next waiter.
 END_OF_TEXT
 }
 
@@ -394,7 +406,7 @@ Commands:
   get       Prints the value of a register as JSON. Exits with 1 if there is
               none.
   put       Writes a register. Exits with 1 if its condition does not hold.
-  delete    Deletes a register, if it exists.
+  delete    Deletes a register if it exists, or all with a prefix.
   ls, list  Lists the registers of a space whose keys have a prefix.
   watch     Prints the registers with a prefix, and then a line for each
               change, until Ctrl-C.

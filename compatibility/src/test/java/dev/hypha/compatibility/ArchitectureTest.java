@@ -37,6 +37,9 @@ class ArchitectureTest {
             # Commands and screens show more of graph jobs than programs can ask for.
             graph.internal.cluster.GraphMaster: cli graph-console
 
+            # Backups of registers are commands, and no API.
+            coordination.internal.backup: cli
+
             # Whoever starts a node connects it to the log, to beans and to telemetry.
             core.internal.logback.TaskLogAppender: cli spring-boot-starter
             core.internal.hosting.FunctionInterceptor: spring-boot-starter

@@ -35,6 +35,12 @@ public final class CoordinationGroup implements CommandGroup {
                 .add("status", _ -> new CoordinationStatusCommand(surroundings))
                 .add("check", _ -> new CoordinationCheckCommand(surroundings))
                 .add("retire", _ -> new CoordinationRetireCommand(surroundings))
+                .add("lead", _ -> new CoordinationLeadCommand(surroundings))
+                .add("reload", _ -> new CoordinationReloadCommand(surroundings))
+                .add("spaces", _ -> new CoordinationSpacesCommand(surroundings))
+                .add("backup", _ -> new BackupCommands.Backup(surroundings))
+                .add("restore", _ -> new BackupCommands.Restore(surroundings))
+                .add("export", _ -> new BackupCommands.Export(surroundings))
                 .below(new CommandLine(new Groups()));
     }
 
@@ -42,6 +48,7 @@ public final class CoordinationGroup implements CommandGroup {
         return new CommandTree(words)
                 .add("ls", _ -> new LockListCommand(surroundings))
                 .alias("list", "ls")
+                .add("release", _ -> new LockReleaseCommand(surroundings))
                 .below(new CommandLine(new Locks()));
     }
 
@@ -68,7 +75,7 @@ public final class CoordinationGroup implements CommandGroup {
             footer = {"", "docs/coordination.md explains them."})
     private static final class Groups extends Help {}
 
-    @Command(name = "lock", description = "Shows the locks of a cluster.")
+    @Command(name = "lock", description = "Shows and releases the locks of a cluster.")
     private static final class Locks extends Help {}
 
     @Command(name = "register", description = "Reads, writes and watches the registers of a cluster.")

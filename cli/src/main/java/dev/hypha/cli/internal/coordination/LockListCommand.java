@@ -8,7 +8,9 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.LockInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /// `hypha lock ls`.
 @Command(
@@ -16,6 +18,8 @@ import picocli.CommandLine.Command;
         aliases = "list",
         description = "Lists the locks that are taken, their holders, and who waits for them.")
 final class LockListCommand extends CoordinationCommand {
+    @Parameters(arity = "0..1", paramLabel = "LOCK", description = "Only the lock with this name.")
+    private Optional<String> name = Optional.empty();
 
     LockListCommand(Surroundings surroundings) {
         super(surroundings);
@@ -23,7 +27,9 @@ final class LockListCommand extends CoordinationCommand {
 
     @Override
     protected int run(Coordination coordination) throws InterruptedException {
-        List<LockInfo> locks = coordination.locks();
+        List<LockInfo> locks = name.isEmpty()
+                ? coordination.locks()
+                : coordination.lockInfo(name.get()).stream().toList();
         Table table = new Table("LOCK", "STATE", "TOKEN", "NODE", "TASK", "FOR", "EXPIRES IN");
         for (LockInfo lock : locks) {
             table.add(row(lock.name(), "held", Long.toString(lock.token()), lock.holder()));
@@ -31,7 +37,9 @@ final class LockListCommand extends CoordinationCommand {
         }
         print(
                 Map.of("locks", locks),
-                locks.isEmpty() ? () -> out().println("no lock is taken") : () -> table.print(out()));
+                locks.isEmpty()
+                        ? () -> out().println(name.isEmpty() ? "no lock is taken" : "the lock is free")
+                        : () -> table.print(out()));
         return OK;
     }
 

@@ -8,17 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.cli.Terminal;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.LockInfo;
+import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Topic;
+import dev.hypha.coordination.Versioned;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -133,6 +138,74 @@ class CoordinationCommandTest {
                 RecordJson.typed(hypha(0, "register watch shop --count 1 -o json"))
                         .get("kind")
                         .asText());
+    }
+
+    @Test
+    void valuesStayAsTheyWereTypedAndEndByPrefixOrTtl() throws Exception {
+        hypha(0, "register put typed/commit 1e23456789012");
+        assertEquals("\"1e23456789012\"", hypha(0, "register get typed/commit"));
+        hypha(0, "register put typed/commit 58899e0");
+        hypha(0, "register put typed/list [1e3,-0.0,\"a\"]");
+        assertEquals("58899e0", hypha(0, "register get typed/commit"));
+        assertEquals("[1e3,-0.0,\"a\"]", hypha(0, "register get typed/list"));
+        assertEquals(
+                "58899e0",
+                coordination()
+                        .registers("typed", String.class)
+                        .get("commit")
+                        .orElseThrow()
+                        .value());
+        assertEquals(
+                "a",
+                RecordJson.typed(hypha(0, "register get typed/list -o json"))
+                        .at("/value/2")
+                        .asText());
+        assertTrue(hypha(0, "coordination spaces").lines().anyMatch(line -> line.matches("typed +0 +2 +0.0 +0 %")));
+
+        assertTrue(hypha(2, "register delete typed --prefix").contains("SPACE/ to empty"));
+        assertEquals("deleted 2 registers", hypha(0, "register delete typed/ --prefix"));
+        hypha(0, "register put typed/brief 1 --ttl 500ms");
+        await(() -> coordination().registers("typed", Long.class).get("brief").isEmpty());
+    }
+
+    @Test
+    void backupIsRestoredOnlyWhereNothingIsLostUnasked() throws Exception {
+        Registers<String> texts = coordination().registers("saved", String.class);
+        List.of("z", "large-1", "large-2", "a")
+                .forEach(key ->
+                        hypha(0, "register put saved/" + key + " " + (key.length() == 1 ? key : "x".repeat(200_000))));
+        texts.putFor("brief", "", MINUTE.multipliedBy(10), Condition.always());
+        assertTrue(hypha(0, "coordination backup @backup").contains("saved: 4 registers"));
+        long later = texts.put("later", "").revision();
+
+        assertTrue(hypha(1, "coordination restore @backup --space saved").contains("--replace"));
+        assertTrue(hypha(1, "coordination restore @backup --space savd").contains("no registers of the spaces [savd]"));
+        assertTrue(hypha(1, "coordination restore @job.yaml").contains("no backup of registers"));
+        assertTrue(hypha(1, "coordination backup @missing/backup").contains("HYP-COORD-012"));
+        hypha(0, "coordination restore @backup --space saved --replace");
+
+        Map<String, Versioned<String>> restored = texts.list("").all();
+        assertEquals(Set.of("z", "large-1", "large-2", "a"), restored.keySet());
+        assertTrue(later < restored.get("z").revision()
+                && restored.get("z").revision() < restored.get("a").revision());
+    }
+
+    @Test
+    void lockIsReleasedByForce() throws Exception {
+        try (Hold hold = coordination().lock("hung/lock", MINUTE, MINUTE)) {
+            assertTrue(hypha(0, "lock ls hung/lock").contains(" " + hold.token() + " "));
+            assertTrue(hypha(1, "lock release hung/lock --token 1").contains("not held with token 1"));
+            assertTrue(hypha(0, "lock release hung/lock").endsWith("token " + hold.token()));
+            assertEquals("the lock is free", hypha(0, "lock ls hung/lock"));
+            assertTrue(hypha(1, "lock release hung/lock").contains("is free"));
+        }
+    }
+
+    @Test
+    void ordersThatCannotBeCarriedOutSayWhy() {
+        assertTrue(hypha(2, "coordination lead nobody").contains("has no replica"));
+        assertTrue(hypha(1, "coordination reload nobody --group 0").contains("HYP-COORD-011"));
+        assertTrue(hypha(2, "coordination lead a --group 1").contains("there is no group 1"));
     }
 
     @Test
