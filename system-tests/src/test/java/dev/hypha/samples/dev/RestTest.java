@@ -90,7 +90,9 @@ class RestTest {
         streams();
         curl.await("/coordination", it -> it.at("/groups/0/leader").asText().equals("worker-1"));
         assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
+        registers();
         plans();
+        forcedRelease();
         nodes();
 
         assertEquals(curl.described(), curl.used());
@@ -118,6 +120,40 @@ class RestTest {
         assertEquals(
                 "parcel-42",
                 curl.await(task, it -> it.hasNonNull("outcome")).get("result").asText());
+    }
+
+    private static void registers() throws Exception {
+        String put = "/registers/shop/put";
+        String apples = "{\"key\": \"stock/apples\", \"json\": \"9007199254740993\", \"ifRevision\": 0}";
+        long revision = curl.post(put, "--json", apples).get("revision").asLong();
+        curl.expect(409, "POST", put, "--json", apples);
+        curl.expect(400, "POST", put, "--json", "{\"key\": \"a\", \"json\": \"{\"}");
+        curl.expect(400, "POST", put, "--json", "{\"key\": \"a\", \"json\": \"1\", \"ttlSeconds\": 0.1}");
+        curl.post(put, "--json", "{\"key\": \"stock/pears\", \"json\": \"1\", \"ttlSeconds\": 3600}");
+        assertEquals(
+                "9007199254740993",
+                curl.get("/registers/shop?key=stock/apples")
+                        .at("/registers/0/json")
+                        .asText());
+        assertEquals(
+                2,
+                curl.get("/registers/shop?prefix=stock/&limit=1").get("total").asInt());
+        assertTrue(curl.get("/spaces").findValuesAsText("space").contains("shop"));
+        curl.post("/registers/shop/delete", "--json", "{\"key\": \"stock/apples\", \"ifRevision\": " + revision + "}");
+        curl.expect(400, "POST", "/registers/shop/delete-prefix", "--json", "{}");
+        assertEquals(
+                1,
+                curl.post("/registers/shop/delete-prefix", "--json", "{\"prefix\": \"stock/\"}")
+                        .get("registers")
+                        .asInt());
+    }
+
+    private static void forcedRelease() throws Exception {
+        JsonNode held =
+                curl.await("/locks?name=rollout/driver", it -> it.get("total").asInt() == 1);
+        String release = "{\"name\": \"rollout/driver\", \"token\": " + held.at("/locks/0/token") + "}";
+        curl.post("/lock-release", "--json", release);
+        curl.expect(409, "POST", "/lock-release", "--json", release);
     }
 
     private static void tasks() throws Exception {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The routes, the screen and the findings of coordination. The groups come from a copy that a thread refreshes.
 final class CoordinationPart implements ConsolePart {
@@ -61,12 +62,14 @@ final class CoordinationPart implements ConsolePart {
 
     @Override
     public List<Route> routes() {
-        return List.of(
+        Stream<Route> own = Stream.of(
                 Route.get("/coordination", "Lists the consensus groups with their leaders and replicas.")
                         .answers(GroupList.class, _ -> groups),
                 Route.get("/locks", "Lists locks and their waiters, those with the most waiters first.")
                         .query(NAME, QueryParameter.LIMIT)
                         .answers(LockList.class, this::locks));
+        return Stream.concat(own, new RegisterRoutes(coordination).routes().stream())
+                .toList();
     }
 
     private LockList locks(ApiRequest request) throws InterruptedException {
