@@ -11,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -106,13 +107,29 @@ public final class YamlValues {
 
     private Map<String, Object> map(MappingNode mapping, int depth) {
         Map<String, Object> map = new LinkedHashMap<>();
+        Map<String, Object> merged = new LinkedHashMap<>();
         for (NodeTuple each : mapping.getValue()) {
             String key = value(each.getKeyNode(), depth + 1).toString();
-            if (map.put(key, value(each.getValueNode(), depth + 1)) != null) {
+            if (key.equals("<<") && each.getKeyNode() instanceof ScalarNode scalar && scalar.isPlain()) {
+                merge(each.getValueNode(), merged, depth);
+            } else if (map.put(key, value(each.getValueNode(), depth + 1)) != null) {
                 problems.accept(line(each.getKeyNode()) + " repeats the key '" + key + "'");
             }
         }
+        merged.forEach(map::putIfAbsent);
         return map;
+    }
+
+    /// Of several maps, the earlier one wins.
+    private void merge(Node source, Map<String, Object> merged, int depth) {
+        Object value = value(source, depth + 1);
+        for (Object each : value instanceof List<?> list ? list : List.of(value)) {
+            if (each instanceof Map<?, ?> map) {
+                map.forEach((key, inherited) -> merged.putIfAbsent(key.toString(), inherited));
+            } else {
+                problems.accept(line(source) + " has a value that << cannot merge; write an alias such as *defaults");
+            }
+        }
     }
 
     private static String line(Node node) {
