@@ -1,6 +1,7 @@
 package dev.hypha.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.Texts;
 import dev.hypha.rollout.spi.Stage;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -62,7 +64,7 @@ public record Plan(String text) {
 
     /// Collects the parts of a plan, and copies each immediately.
     public static final class Builder {
-        private final com.fasterxml.jackson.databind.node.ObjectNode plan = Texts.JSON.createObjectNode();
+        private final ObjectNode plan = Texts.JSON.createObjectNode();
 
         private Builder(String name) {
             plan.put("name", name);
@@ -77,7 +79,53 @@ public record Plan(String text) {
             return this;
         }
 
-        /// Shares the limit with other plans.
+        /// Stops a wave after some failures.
+        ///
+        /// @param tasks when so many have failed, no more start until one is retried or skipped
+        /// @return this
+        public Builder maxFailures(int tasks) {
+            plan.put("max-failures", tasks);
+            return this;
+        }
+
+        /// Limits how often each task may be retried.
+        ///
+        /// @param retries no limit by default
+        /// @return this
+        public Builder maxRetries(int retries) {
+            plan.put("max-retries", retries);
+            return this;
+        }
+
+        /// Delays a wave.
+        ///
+        /// @param wave any but the first
+        /// @param time counts from the end of the lower waves
+        /// @return this
+        public Builder waitBefore(int wave, Duration time) {
+            gate(wave).put("wait", time.toString());
+            return this;
+        }
+
+        /// Pauses the plan before a wave, until [Rollout#approve].
+        ///
+        /// @param wave any that has tenants
+        /// @return this
+        public Builder approvalBefore(int wave) {
+            gate(wave).put("approval", true);
+            return this;
+        }
+
+        private ObjectNode gate(int wave) {
+            for (JsonNode each : plan.path("waves")) {
+                if (each.path("wave").asInt() == wave) {
+                    return (ObjectNode) each;
+                }
+            }
+            return plan.withArrayProperty("waves").addObject().put("wave", wave);
+        }
+
+        /// Shares the limit of concurrency with other plans.
         ///
         /// @param name the tasks of all plans with this queue count together
         /// @return this

@@ -8,6 +8,7 @@ import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.StatusReader;
 import dev.hypha.rollout.internal.TaskInput;
 import dev.hypha.rollout.internal.TaskInput.Verb;
+import dev.hypha.rollout.internal.Texts;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,17 +19,20 @@ import java.util.function.Consumer;
 /// reasons. Orders are stored directly, so they need no driver. A running task first completes its stage.
 public final class Rollout {
     private static final long POLL_MILLIS_MAX = 500;
+    private static final int NAME_LENGTH_MAX = 100;
 
     private final PlanStore planStore;
     private final String id;
     private final Set<String> tenants;
     private final boolean overwrite;
+    private final String by;
 
-    Rollout(PlanStore planStore, String id) {
-        this(planStore, id, Set.of(), false);
+    Rollout(PlanStore planStore, String id, String by) {
+        this(planStore, id, Set.of(), false, by);
     }
 
-    private Rollout(PlanStore planStore, String id, Set<String> tenants, boolean overwrite) {
+    private Rollout(PlanStore planStore, String id, Set<String> tenants, boolean overwrite, String by) {
+        this.by = Texts.cut(by, NAME_LENGTH_MAX);
         this.planStore = planStore;
         this.id = id;
         this.tenants = tenants;
@@ -47,14 +51,22 @@ public final class Rollout {
     /// @param names the tenants; none for all
     /// @return another handle
     public Rollout only(String... names) {
-        return new Rollout(planStore, id, Set.copyOf(List.of(names)), overwrite);
+        return new Rollout(planStore, id, Set.copyOf(List.of(names)), overwrite, by);
     }
 
-    /// Lets a retry or a rollback overwrite configuration that somebody else has changed.
+    /// Lets a retry or a rollback overwrite configuration that somebody else or a newer plan has changed.
     ///
     /// @return another handle
     public Rollout overwriting() {
-        return new Rollout(planStore, id, tenants, true);
+        return new Rollout(planStore, id, tenants, true, by);
+    }
+
+    /// Names who gives the orders, for their events. The cluster does not verify it.
+    ///
+    /// @param name by default the user of this process and its node, as in `ada@client-1`
+    /// @return another handle
+    public Rollout by(String name) {
+        return new Rollout(planStore, id, tenants, overwrite, name);
     }
 
     /// Pauses the tasks after the health check and the checkpoint of their current stage.
@@ -94,8 +106,23 @@ public final class Rollout {
         return give(Verb.ROLLBACK, false);
     }
 
+    /// Lets the plan go on without the tenants that [#only] names. A task that has not ended is cancelled, and keeps
+    /// its changes; it can still be rolled back.
+    ///
+    /// @return the tenants that accepted
+    public List<String> skip() throws InterruptedException {
+        return give(Verb.SKIP, false);
+    }
+
+    /// Lets the wave start that waits for an approval. A wave cannot be approved before its turn.
+    ///
+    /// @return its tenants
+    public List<String> approve() throws InterruptedException {
+        return give(Verb.APPROVE, false);
+    }
+
     private List<String> give(Verb verb, boolean afresh) throws InterruptedException {
-        return new OrderWriter(planStore, id).give(new TaskInput.Order(verb, afresh, overwrite), tenants);
+        return new OrderWriter(planStore, id).give(new TaskInput.Order(verb, afresh, overwrite, by), tenants);
     }
 
     /// Deletes a plan that has stopped, with its events and snapshots. It can no longer be rolled back.
@@ -108,6 +135,13 @@ public final class Rollout {
     /// @return all its tasks
     public PlanStatus status() throws InterruptedException {
         return new StatusReader(planStore, id).status();
+    }
+
+    /// Reads what the driver has warned of at submission.
+    ///
+    /// @return a sentence for each thing that is allowed, but often a mistake
+    public List<String> warnings() throws InterruptedException {
+        return new StatusReader(planStore, id).warnings();
     }
 
     /// Waits until the plan needs an order to continue, or has ended. It keeps waiting while the cluster has no
@@ -129,20 +163,37 @@ public final class Rollout {
         }
     }
 
-    /// Reads the events of the plan.
+    /// Reads the events of the plan's tasks.
     ///
     /// @param after the position of the last known event; 0 for all
     /// @return in order
     public List<RolloutEvent> events(long after) throws InterruptedException {
-        return new EventFeed(planStore, id + "/").after(after);
+        return EventFeed.ofTasks(planStore, id + "/").after(after);
     }
 
-    /// Reports the events of the plan as they happen, each once.
+    /// Reports the events of the plan's tasks as they happen, each once.
     ///
     /// @param after the position of the last known event; 0 for all
     /// @param listener called on a thread of its own
     /// @return ends the reports when it is closed
     public Subscription watch(long after, Consumer<RolloutEvent> listener) {
-        return new EventFeed(planStore, id + "/").watch(after, listener);
+        return EventFeed.ofTasks(planStore, id + "/").watch(after, listener);
+    }
+
+    /// Reads the events of the plan as a whole. The one for its latest state may come shortly after [#await] returns.
+    ///
+    /// @param after the position of the last known event; 0 for all
+    /// @return in order; the last 100 are kept
+    public List<PlanEvent> planEvents(long after) throws InterruptedException {
+        return EventFeed.ofPlans(planStore, id + "/").after(after);
+    }
+
+    /// Reports the events of the plan as a whole as they happen, each once.
+    ///
+    /// @param after the position of the last known event; 0 for all
+    /// @param listener called on a thread of its own
+    /// @return ends the reports when it is closed
+    public Subscription watchPlanEvents(long after, Consumer<PlanEvent> listener) {
+        return EventFeed.ofPlans(planStore, id + "/").watch(after, listener);
     }
 }

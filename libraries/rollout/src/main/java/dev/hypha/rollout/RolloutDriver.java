@@ -55,7 +55,7 @@ public final class RolloutDriver implements AutoCloseable {
 
     PlanReader.Checked check(Plan plan, String suffix, boolean preview) {
         PlanReader.Checked checked = new PlanReader(registry).read(plan.text(), suffix, settings);
-        return preview ? checked.withPreview(registry) : checked;
+        return preview ? checked.withPreview(registry, suffix.equals(Submission.WITH_SECRETS)) : checked;
     }
 
     /// Interrupts the running steps, and lets the next candidate continue.
@@ -96,7 +96,8 @@ public final class RolloutDriver implements AutoCloseable {
 
         /// Allows the built-in steps and checks to use something. By default they may use nothing.
         ///
-        /// @param patterns such as `http://10.0.0.*`, `/etc/tenants`, `function:shop.*` or `nodes`
+        /// @param patterns such as `http://10.0.0.*`, `/etc/tenants`, `function:shop.*`,
+        ///     `token:/run/secrets/health` or `nodes`
         /// @return this
         public Builder allow(String... patterns) {
             allowed.addAll(List.of(patterns));

@@ -58,16 +58,42 @@ public final class Rollouts {
     /// @param key any text
     /// @return the handle of the new or the earlier plan
     public Rollout submit(Plan plan, String key) throws InterruptedException {
-        return new Rollout(planStore, submission.submit(plan, key));
+        return handle(submission.submit(plan, key));
     }
 
     /// Checks a plan, and finds out what it would change. This reads from the tenants' services, and writes
-    /// nothing.
+    /// nothing. It hides secrets, and logs the warnings that [#check] returns.
     ///
     /// @param plan the plan
     /// @return its stages, locks and changes
     public PlanPreview preview(Plan plan) throws InterruptedException {
-        return submission.check(plan, "preview", true).preview().orElseThrow();
+        PlanCheck check = check(plan);
+        Submission.log(check.warnings());
+        return check.preview();
+    }
+
+    /// Makes a [#preview], and also returns the plan's rules and warnings.
+    ///
+    /// @param plan the plan
+    /// @return values whose names suggest a secret are `***` in it
+    public PlanCheck check(Plan plan) throws InterruptedException {
+        return submission.dryRun(plan, false);
+    }
+
+    /// Makes a [#check] that hides nothing.
+    ///
+    /// @param plan the plan
+    /// @return the result, which may have the passwords of the targets
+    public PlanCheck checkShowingSecrets(Plan plan) throws InterruptedException {
+        return submission.dryRun(plan, true);
+    }
+
+    private Rollout handle(String id) {
+        return new Rollout(
+                planStore,
+                id,
+                System.getProperty("user.name") + "@"
+                        + submission.runtime().self().id().name());
     }
 
     /// Finds a plan.
@@ -75,7 +101,7 @@ public final class Rollouts {
     /// @param plan its id, or its name if no other plan has it
     /// @return its handle
     public Rollout find(String plan) throws InterruptedException {
-        return new Rollout(planStore, planStore.idOf(plan));
+        return handle(planStore.idOf(plan));
     }
 
     /// Lists the plans.
@@ -85,7 +111,7 @@ public final class Rollouts {
         return planStore.summaries();
     }
 
-    /// Passes the events of all plans to a consumer, in order. Of all nodes that use the name, one is elected. Its
+    /// Passes the events of all tasks to a consumer, in order. Of all nodes that use the name, one is elected. Its
     /// position is stored after each event, so after a crash or an exception one event may come again: store
     /// [RolloutEvent#id] together with the effect, and skip an id that is there.
     ///
@@ -93,6 +119,15 @@ public final class Rollouts {
     /// @param consumer called on a thread of its own
     /// @return ends the consumer when it is closed
     public Subscription consume(String name, Consumer<RolloutEvent> consumer) {
-        return new EventFeed(planStore, "").consume(name, consumer);
+        return EventFeed.ofTasks(planStore, "").consume("consumer/" + name, consumer);
+    }
+
+    /// Passes the events of whole plans to a consumer, with the guarantees of [#consume].
+    ///
+    /// @param name the name of the consumer; it may also be that of a consumer of tasks' events
+    /// @param consumer called on a thread of its own
+    /// @return ends the consumer when it is closed
+    public Subscription consumePlanEvents(String name, Consumer<PlanEvent> consumer) {
+        return EventFeed.ofPlans(planStore, "").consume("plan-consumer/" + name, consumer);
     }
 }

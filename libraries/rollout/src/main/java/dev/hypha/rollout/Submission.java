@@ -15,6 +15,7 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.rollout.internal.PlanReader;
 import dev.hypha.rollout.internal.PlanRecord;
+import dev.hypha.rollout.internal.PlanRules;
 import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.PlanWriter;
 import dev.hypha.rollout.internal.Texts;
@@ -22,11 +23,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Has a driver check a plan, and stores it. Only drivers know the application's steps and settings.
 ///
 /// The processor names the public `SubmissionCatalogue` after this class, so it keeps its name and package.
 record Submission(DistributedRuntime runtime, PlanStore planStore) {
+    /// The suffix of a dry run that shows secrets. It is no argument of its own, so that earlier drivers can be asked.
+    static final String WITH_SECRETS = "unmasked";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rollouts.class);
     private static final int PROBLEMS_SHOWN = 50;
     private static final Duration SEARCH = Duration.ofSeconds(12);
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
@@ -93,6 +100,17 @@ record Submission(DistributedRuntime runtime, PlanStore planStore) {
                 text, Texts.digest((key + "\n" + text.text()).getBytes(UTF_8)).substring(0, 12), false);
         PlanRecord plan = checked.plan().orElseThrow();
         new PlanWriter(planStore).add(plan, checked.tasks());
+        log(PlanRules.of(plan).warnings());
         return plan.id();
+    }
+
+    PlanCheck dryRun(Plan plan, boolean showsSecrets) throws InterruptedException {
+        PlanReader.Checked checked = check(plan, showsSecrets ? WITH_SECRETS : "preview", true);
+        PlanRules rules = PlanRules.of(checked.plan().orElseThrow());
+        return new PlanCheck(checked.preview().orElseThrow(), rules.describe(), rules.warnings());
+    }
+
+    static void log(List<String> warnings) {
+        warnings.forEach(each -> LOG.warn("HYP-ROLL-008 {}", each));
     }
 }

@@ -1,7 +1,9 @@
 package dev.hypha.rollout;
 
+import static dev.hypha.testkit.coordination.Eventually.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -18,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,5 +177,115 @@ class BuiltInStepsTest extends LocalDriver {
         rollout.rollBack();
         assertEnds(RolloutState.ROLLED_BACK, rollout);
         assertEquals("", document.get());
+    }
+
+    private static Plan checking(String health) {
+        return new Plan("""
+                name: p
+                settings: {health: {interval: 1ms, timeout: 60s, %s}}
+                stages: [{name: s, steps: [{type: probe, label: x}]}]
+                tenants: a
+                """.formatted(health));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            503 503 200 503         | successes: 2, tries: 3                       | FAILED    | at poll 4, 0 of 2 times
+            503 200 503 200 200     | successes: 2, tries: 3                       | COMPLETED | at poll 5, 2 of 2 times
+            200 | tries: 1, version: 2, version-key: build.app.version             | COMPLETED | 1 of 1 healthy
+            200 | tries: 1, expect: {status: UP}                                   | FAILED    | has status DOWN, not UP
+            200 | tries: 1, expect: {status: [UP, DOWN], db: {ready: true}}        | COMPLETED | 1 of 1 healthy
+            200 | tries: 1, expect: {ready: true}                                  | FAILED    | has no 'ready'
+            301 | tries: 1                                                         | FAILED    | leads to /ready
+            401 | tries: 1                                                         | FAILED    | set health.token-file
+            401 | tries: 1, token-file: "${folder}/health-token"                   | COMPLETED | 1 of 1 healthy
+            """)
+    void healthIsJudgedAsThePlanSays(String statuses, String health, RolloutState state, String text) throws Exception {
+        Files.writeString(folder.resolve("health-token"), "made-up\n");
+        server.createContext("/health", exchange -> {
+            exchange.getResponseHeaders().add("Location", "/ready");
+            answer(
+                    exchange,
+                    "Bearer made-up".equals(exchange.getRequestHeaders().getFirst("Authorization"))
+                            ? 200
+                            : Integer.parseInt(statuses.split(" ", -1)[polls.getAndIncrement()]),
+                    "{\"status\": \"DOWN\", \"db\": {\"ready\": true}, \"build\": {\"app.version\": \"2\"}}");
+        });
+        assertContains(
+                assertEnds(state, rollouts.submit(checking("instances: '" + base + "', " + health)))
+                        .toString(),
+                text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            instances: "shop_api:8080"                                 | a name with an underscore
+            instances: "127.0.0.1:1", token-file: "${folder}/token"    | token-file uses token:
+            """)
+    void healthThatCannotBeAskedIsRefusedBeforeAnyChange(String health, String text) {
+        assertContains(driver.check(checking(health), "x", false).problems().toString(), text);
+    }
+
+    private Rollout setting(String target, int pool, String timeout) throws InterruptedException {
+        return rollouts.submit(stages(0)
+                .tenant("a")
+                .stage(Stage.named("s")
+                        .step(
+                                "set-configuration",
+                                Map.of("target", base + target, "set", Map.of("pool", pool), "timeout", timeout)))
+                .build());
+    }
+
+    /// Serves `/config.json`, and stores what the function makes of the body of a PUT.
+    private AtomicReference<String> serveDocument(int status, UnaryOperator<String> storing) throws IOException {
+        Files.writeString(folder.resolve("token"), "made-up");
+        AtomicReference<String> document = new AtomicReference<>("{\"pool\": 1, \"revision\": 0}");
+        server.createContext("/config.json", exchange -> {
+            boolean reads = exchange.getRequestMethod().equals("GET");
+            if (!reads) {
+                document.set(storing.apply(new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+            }
+            answer(exchange, reads ? 200 : status, document.get());
+        });
+        return document;
+    }
+
+    @Test
+    void fieldsThatTheServiceSetsAreNoConflictButOtherChangesAre() throws Exception {
+        AtomicReference<String> document = serveDocument(
+                200, body -> body.replaceFirst("revision\": \\d+", "revision\": " + polls.incrementAndGet()));
+        Rollout first = setting("/config.json", 2, "1m");
+        assertEnds(RolloutState.COMPLETED, first);
+        Rollout second = setting("/config.json", 3, "1m");
+        assertEnds(RolloutState.COMPLETED, second);
+        String stored = document.getAndSet("{\"pool\": 9, \"revision\": 2}");
+        second.rollBack();
+        assertContains(assertEnds(RolloutState.ROLLBACK_FAILED, second).detail(), "somebody else");
+        document.set(stored);
+        for (Rollout each : List.of(second, first)) {
+            each.rollBack();
+            assertEnds(RolloutState.ROLLED_BACK, each);
+        }
+        assertEquals("{\"pool\": 1, \"revision\": 4}", document.get());
+    }
+
+    @Test
+    void writeThatIsOnlyAcceptedCompletesWhenItIsApplied() throws Exception {
+        AtomicReference<String> document = serveDocument(202, _ -> "{\"pool\": 1, \"revision\": 0}");
+        Rollout rollout = setting("/config.json?token=made-up", 2, "1m");
+        await(() -> rollout.status().task("a").detail(), it -> it.contains("token=*** has accepted the change"));
+        document.set("{\"pool\": 2, \"revision\": 0}");
+        assertEnds(RolloutState.COMPLETED, rollout);
+    }
+
+    @Test
+    void tokenInAnAddressStaysOutOfEventsAndDryRuns() throws Exception {
+        serveDocument(500, body -> body);
+        Rollout rollout = setting("/config.json?token=made-up", 2, "1m");
+        String shown = assertEnds(RolloutState.FAILED, rollout).toString()
+                + rollout.events(0)
+                + rollouts.check(checking("instances: '" + base + "/?access_token=made-up'"));
+        assertContains(shown, "config.json?token=*** was answered with status 500", "access_token=***");
+        assertFalse(shown.contains("made-up"), shown);
     }
 }

@@ -1,8 +1,10 @@
 package dev.hypha.rollout.internal;
 
 import dev.hypha.text.Options;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,23 +20,68 @@ import java.util.regex.Pattern;
 /// everything.
 public final class AllowList {
     private static final int ADDRESS_LENGTH_MAX = 500;
+    private static final String FILE = "file:";
 
     private final List<String> typed;
     private final List<Pattern> patterns;
 
     public AllowList(List<String> typed) {
         this.typed = List.copyOf(typed);
-        this.patterns = typed.stream()
-                .map(each -> each.strip().replaceFirst("^(file:)?/+", "file:/").replaceFirst("/+$", ""))
-                .map(each -> Pattern.compile(Pattern.quote(each).replace("*", "\\E[^/]*\\Q") + "(/.*)?"))
-                .toList();
+        this.patterns =
+                typed.stream().map(AllowList::normal).map(AllowList::compile).toList();
+    }
+
+    private static String normal(String pattern) {
+        return pattern.strip().replaceFirst("^(file:)?/+", FILE + "/").replaceFirst("/+$", "");
+    }
+
+    private static Pattern compile(String normal) {
+        return Pattern.compile(Pattern.quote(normal).replace("*", "\\E[^/]*\\Q") + "(/.*)?");
+    }
+
+    private boolean allows(String subject) {
+        return patterns.stream().anyMatch(pattern -> pattern.matcher(subject).matches());
     }
 
     void check(Options options, String key, String subject) {
-        if (patterns.stream().noneMatch(pattern -> pattern.matcher(subject).matches())) {
-            options.problem(
-                    key, "uses " + subject + ", but rollout.allow of the driver has only " + typed + "; add it there");
+        if (!allows(subject)) {
+            options.problem(key, "uses " + subject + refusal());
         }
+    }
+
+    private String refusal() {
+        return ", but rollout.allow of the driver has only " + typed + "; add it there";
+    }
+
+    /// Follows the symbolic links of a file, which need not exist, and throws if they leave what is allowed.
+    Path realPath(Path file) throws IOException {
+        Path real = followLinks(file);
+        String subject = FILE + real.toUri().getPath();
+        if (real.equals(file) || allows(subject)) {
+            return real;
+        }
+        // The folder that a pattern names may itself be reached through a link.
+        for (String each : typed) {
+            String pattern = normal(each);
+            int end = pattern.contains("*") ? pattern.lastIndexOf('/', pattern.indexOf('*')) : pattern.length();
+            if (pattern.startsWith(FILE) && end > FILE.length()) {
+                Path folder = followLinks(Path.of(pattern.substring(FILE.length(), end)));
+                if (compile(normal(folder.toUri().getPath()) + pattern.substring(end))
+                        .matcher(subject)
+                        .matches()) {
+                    return real;
+                }
+            }
+        }
+        throw new IOException(file + " leads through a symbolic link to " + real + refusal());
+    }
+
+    private static Path followLinks(Path file) throws IOException {
+        if (Files.exists(file)) {
+            return file.toRealPath();
+        }
+        Path parent = file.getParent();
+        return parent == null ? file : followLinks(parent).resolve(parent.relativize(file));
     }
 
     /// Reads an address in its normal form, and checks it.

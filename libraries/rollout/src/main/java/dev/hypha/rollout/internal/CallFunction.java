@@ -84,6 +84,14 @@ final class CallFunction implements Step {
         }
     }
 
+    boolean callsTheSameAs(Step step) {
+        return step instanceof CallFunction other && functionName().equals(other.functionName());
+    }
+
+    private Optional<String> functionName() {
+        return call.map(it -> it.function().name());
+    }
+
     @Override
     public void run(StepContext context) throws InterruptedException {
         await(call.orElseThrow(), context);

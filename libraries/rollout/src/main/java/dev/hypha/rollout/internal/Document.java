@@ -1,14 +1,12 @@
 package dev.hypha.rollout.internal;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,14 +20,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A text with its encoding. Its keys can be changed if it is a JSON object or a properties file. A changed text keeps
-/// its encoding and line ends, and a properties file also its comments and order.
+/// A text with its encoding. Its keys can be changed if it is JSON, YAML or a properties file. A changed text keeps its
+/// encoding, line ends, comments and order.
 ///
 /// @param mark the byte order mark, if there is one
 public record Document(String text, Charset charset, String mark) {
     static final int BYTES_MAX = 16 << 20;
 
     private static final String MARK = "\uFEFF";
+
+    /// The formats whose keys can be changed.
+    enum Format {
+        JSON,
+        YAML,
+        PROPERTIES
+    }
 
     /// Decodes the encodings of [TextFiles], and takes anything else as ISO 8859-1, which keeps every byte.
     public static Document of(byte[] bytes) {
@@ -42,68 +47,60 @@ public record Document(String text, Charset charset, String mark) {
     }
 
     static boolean isJson(byte[] bytes) {
-        return of(bytes).text().stripLeading().startsWith("{");
+        return JsonSpans.beginsWithObject(of(bytes).text());
+    }
+
+    /// Whether two documents are equal, or the same JSON in different layouts.
+    static boolean haveSameValues(Optional<byte[]> one, Optional<byte[]> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() && other.isEmpty();
+        }
+        try {
+            return Arrays.equals(one.get(), other.get())
+                    || of(one.get()).values(Format.JSON).equals(of(other.get()).values(Format.JSON));
+        } catch (IOException notJson) {
+            return false;
+        }
     }
 
     /// Joins the keys of nested maps with dots.
     public static Map<String, Object> flatten(Map<?, ?> nested) {
         Map<String, Object> flat = new LinkedHashMap<>();
-        nested.forEach((key, value) -> {
-            if (value instanceof Map<?, ?> inner && !inner.isEmpty()) {
-                flatten(inner).forEach((rest, leaf) -> flat.put(key + "." + rest, leaf));
-            } else {
-                flat.put(key.toString(), value);
-            }
-        });
+        KeyPath.leaves(nested).forEach((key, value) -> flat.put(key.toString(), value));
         return flat;
     }
 
-    Map<String, String> values(boolean json) throws IOException {
+    Map<String, String> values(Format format) throws IOException {
+        boolean isTree = format != Format.PROPERTIES;
         Map<String, String> values = new TreeMap<>();
-        flatten(json ? Texts.JSON.convertValue(tree(), Map.class) : properties(text))
-                .forEach((key, value) -> values.put(key, json ? Texts.json(value) : value.toString()));
+        flatten(isTree ? tree(format).values() : properties(text))
+                .forEach((key, value) -> values.put(key, isTree ? Texts.json(value) : value.toString()));
         return values;
     }
 
-    byte[] edit(boolean json, Map<String, Object> set, List<String> remove) throws IOException {
-        String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
-        return (mark
-                        + (json
-                                ? editJson(set, remove).replaceAll("\r?\n", lineEnd)
-                                : editProperties(set, remove, lineEnd)))
-                .getBytes(charset);
-    }
-
-    private ObjectNode tree() throws IOException {
-        try {
-            if (!charset.equals(StandardCharsets.ISO_8859_1)
-                    && Texts.JSON.readTree(text.isBlank() ? "{}" : text) instanceof ObjectNode object) {
-                return object;
-            }
-        } catch (JsonProcessingException e) { // its message would quote the document
-            throw new IOException("the document is not valid JSON"
-                    + (e.getLocation() == null
-                            ? ""
-                            : " in line " + e.getLocation().getLineNr()));
+    /// Removes keys, and then sets others.
+    ///
+    /// @param set may have nested maps
+    byte[] edit(Format format, Map<?, ?> set, List<String> remove) throws IOException {
+        if (format == Format.PROPERTIES) {
+            String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
+            return (mark + editProperties(flatten(set), remove, lineEnd)).getBytes(charset);
         }
-        throw new IOException("the document is not a JSON object in UTF-8; use 'content' to replace it");
-    }
-
-    private String editJson(Map<String, Object> set, List<String> remove) throws IOException {
-        ObjectNode root = tree();
-        remove.forEach(key -> change(root, key, Optional.empty()));
-        set.forEach((key, value) -> change(root, key, Optional.of(Texts.JSON.valueToTree(value))));
-        return root.toPrettyString() + "\n";
-    }
-
-    /// Dots lead into objects, unless the object has a key with these dots.
-    private static void change(ObjectNode object, String key, Optional<JsonNode> value) {
-        int dot = key.indexOf('.');
-        if (dot < 0 || object.has(key)) {
-            value.ifPresentOrElse(present -> object.set(key, present), () -> object.remove(key));
-        } else if (value.isPresent() || object.path(key.substring(0, dot)).isObject()) {
-            change(object.withObjectProperty(key.substring(0, dot)), key.substring(dot + 1), value);
+        TreeEditor tree = tree(format);
+        for (String key : remove) {
+            tree.remove(KeyPath.of(key));
         }
+        for (Map.Entry<KeyPath, Object> each : KeyPath.leaves(set).entrySet()) {
+            tree.set(each.getKey(), each.getValue());
+        }
+        return (mark + tree.text()).getBytes(charset);
+    }
+
+    private TreeEditor tree(Format format) throws IOException {
+        if (charset.equals(StandardCharsets.ISO_8859_1)) {
+            throw new IOException("the document is not " + format + " in UTF-8; use 'content' to replace it");
+        }
+        return new TreeEditor(text, format == Format.YAML);
     }
 
     private String editProperties(Map<String, Object> set, List<String> remove, String lineEnd) throws IOException {
@@ -137,10 +134,7 @@ public record Document(String text, Charset charset, String mark) {
 
     /// `Properties.store` would also escape the colons of addresses.
     private static String line(String key, Map<String, Object> set) {
-        Object value = Objects.requireNonNull(set.get(key));
-        String text = value instanceof List<?> list
-                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
-                : value.toString();
+        String text = Texts.joined(Objects.requireNonNull(set.get(key)));
         return escape(key).replaceAll("[ =:#!]", "\\\\$0") + "=" + escape(text).replaceFirst("^ ", "\\\\ ");
     }
 

@@ -7,11 +7,15 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Versioned;
+import dev.hypha.rollout.RolloutState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,13 +23,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /// The time in which one driver is the leader. One thread does all of this:
 ///
 /// 1. It follows the stored plans and tasks, and keeps them in a [Schedule].
 /// 2. It admits the tasks that the schedule lets start, by storing their transitions.
-/// 3. It starts a [TaskRunner] for each task that has work, also for those of the previous leader.
+/// 3. It stores the events of the plans whose state has changed.
+/// 4. It starts a [TaskRunner] for each task that has work, also for those of the previous leader.
 ///
 /// Every write carries the token of the leadership, so a driver that was replaced changes nothing.
 final class DriverSession {
@@ -40,6 +46,13 @@ final class DriverSession {
     private final Map<String, TaskRunner> runners = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final PlanCleaner cleaner;
+
+    /// The plans whose state may have changed since their last event.
+    private final Set<String> unrecorded = new LinkedHashSet<>();
+
+    /// The tasks that may have work, by their ids.
+    private final Map<String, TaskRecord> touched = new LinkedHashMap<>();
+
     private Schedule schedule = new Schedule();
     private volatile CompletableFuture<Map<CheckpointKey, TaskCheckpoints.Saved>> restored =
             CompletableFuture.completedFuture(Map.of());
@@ -71,6 +84,13 @@ final class DriverSession {
         return Optional.ofNullable(restored.exceptionally(_ -> Map.of()).join().get(key));
     }
 
+    /// Asks the session's thread, which owns the schedule.
+    List<NewerTask> newerThan(TaskRecord task) throws InterruptedException {
+        BlockingQueue<List<NewerTask>> answer = new LinkedBlockingQueue<>();
+        inbox.add(() -> answer.add(schedule.newerThan(task, context.registry())));
+        return answer.take();
+    }
+
     void run() throws InterruptedException {
         LOG.info("node {} drives rollouts, with token {}", context.node(), leadership.token());
         Heartbeat heartbeat = new Heartbeat(context, leadership, runners.values());
@@ -86,6 +106,10 @@ final class DriverSession {
                 inbox.drainTo(changes);
                 changes.forEach(Runnable::run);
                 admit();
+                recordPlans(PlanTasks::isActive);
+                touched.values().forEach(this::startRunnerIfDue);
+                touched.clear();
+                recordPlans(_ -> true); // after a takeover these are all plans, which must not delay the tasks
             }
         } finally {
             threads.shutdownNow();
@@ -100,8 +124,8 @@ final class DriverSession {
         switch (change) {
             case Change.Reset<PlanStore.Stored> all -> reset(PlanStore.scheduleOf(all));
             case Change.Put<PlanStore.Stored> put -> {
-                PlanStore.enter(schedule, put.value(), put.revision());
-                put.value().task().ifPresent(this::startRunnerIfDue);
+                put.value().plan().ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, put.revision())));
+                put.value().task().ifPresent(task -> put(new Versioned<>(task, put.revision())));
                 // A task that keeps running frees no slot and no lock, so it lets no other one start.
                 mayAdmit |= put.value().task().filter(TaskRecord::runs).isEmpty();
                 cleaner.noteChange();
@@ -113,6 +137,33 @@ final class DriverSession {
                     cleaner.wake();
                 }
             }
+        }
+    }
+
+    private void put(Versioned<TaskRecord> task) {
+        Optional<PlanTasks> planTasks = schedule.plan(task.value().plan());
+        Optional<RolloutState> before = planTasks.flatMap(PlanTasks::movement);
+        schedule.put(task);
+        if (before.isEmpty() || !before.equals(planTasks.flatMap(PlanTasks::movement))) {
+            unrecorded.add(task.value().plan());
+        }
+        touched.put(task.value().id(), task.value());
+    }
+
+    /// Tasks do not wait for a write that fails, which is tried again in the next round.
+    private void recordPlans(Predicate<PlanTasks> which) throws InterruptedException {
+        try {
+            for (String id : List.copyOf(unrecorded)) {
+                Optional<PlanTasks> planTasks = schedule.plan(id);
+                if (planTasks.isEmpty()) {
+                    unrecorded.remove(id);
+                } else if (which.test(planTasks.get())) {
+                    new PlanEventWriter(context.planStore()).record(planTasks.get());
+                    unrecorded.remove(id);
+                }
+            }
+        } catch (CoordinationException e) {
+            LOG.warn("the event of a plan is stored later: {}", e.getMessage());
         }
     }
 
@@ -132,7 +183,8 @@ final class DriverSession {
         if (!keys.isEmpty()) {
             restored = CompletableFuture.supplyAsync(() -> context.checkpoints().loadAll(keys), threads);
         }
-        tasks.forEach(this::startRunnerIfDue);
+        schedule.plans().forEach(planTasks -> unrecorded.add(planTasks.plan().id()));
+        tasks.forEach(task -> touched.put(task.id(), task));
         cleaner.wake();
     }
 
@@ -141,14 +193,15 @@ final class DriverSession {
             return;
         }
         record Start(Versioned<TaskRecord> before, TaskMachine.Transition transition) {}
-        List<Start> starts = schedule.admissions(RUNNING_MAX - runners.size()).stream()
+        Instant now = Instant.now();
+        List<Start> starts = schedule.admissions(RUNNING_MAX - runners.size(), now).stream()
                 .map(each -> new Start(
                         each.task(),
                         TaskMachine.on(
                                 each.task().value(),
                                 new TaskInput.Admit(
                                         new TaskRecord.Tenure(each.slot(), context.node(), leadership.token())),
-                                Instant.now())))
+                                now)))
                 .toList();
         try {
             context.planStore()
@@ -159,11 +212,9 @@ final class DriverSession {
                                             Optional.empty(),
                                             start.transition(),
                                             start.before().unchanged().and(leadership.condition())),
-                            (start, revision) -> {
-                                schedule.put(new Versioned<>(start.transition().next(), revision));
-                                startRunnerIfDue(start.transition().next());
-                            });
-            mayAdmit = false;
+                            (start, revision) ->
+                                    put(new Versioned<>(start.transition().next(), revision)));
+            mayAdmit = schedule.waitsForTime(now);
         } catch (CoordinationException e) {
             LOG.atLevel(PlanStore.isConflict(e) ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.WARN)
                     .log("tasks could not start, and try again: {}", e.getMessage());
@@ -177,7 +228,8 @@ final class DriverSession {
                         .latest(known)
                         .filter(task -> TaskMachine.due(task.value()).isPresent() && !runners.containsKey(known.id()))
                         .ifPresent(task -> {
-                            TaskRunner runner = new TaskRunner(this, planTasks.plan(), task);
+                            TaskRunner runner = new TaskRunner(
+                                    this, planTasks.plan(), task, schedule.newerThan(task.value(), context.registry()));
                             runners.put(known.id(), runner);
                             threads.execute(() -> {
                                 long reached = runner.run();
@@ -188,7 +240,7 @@ final class DriverSession {
                                             .flatMap(now -> now.latest(known))
                                             .filter(now -> now.revision() >= reached)
                                             .isPresent()) {
-                                        startRunnerIfDue(known); // an order may have come while the runner ended
+                                        touched.put(known.id(), known); // an order may have come while the runner ended
                                     }
                                 });
                             });

@@ -39,7 +39,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
         step(HealthPoll.STEP, this::poll);
         health("http", options -> HttpHealth.of(options, http, allowed));
         health("none", _ -> _ -> Optional.empty());
-        configuration("file", new FileConfiguration());
+        configuration("file", new FileConfiguration(allowed));
         configuration("http", new HttpConfiguration(http, token));
         configuration("https", new HttpConfiguration(http, token));
     }

@@ -27,7 +27,10 @@ public record HealthPoll(Terms terms, HealthCheck check) implements Step {
     private static final int NAMED_MAX = 3;
 
     /// The options that all kinds of checks have.
-    public record Terms(List<String> instances, Duration interval, int tries, Duration timeout) {
+    ///
+    /// @param tries how many polls may fail
+    /// @param successes how many polls in a row must pass
+    public record Terms(List<String> instances, Duration interval, int tries, int successes, Duration timeout) {
 
         static Terms of(Options options) {
             if (options.value("instances").isEmpty()) {
@@ -35,12 +38,14 @@ public record HealthPoll(Terms terms, HealthCheck check) implements Step {
                         "instances",
                         "is missing; list the instances that must be healthy, or write 'health: none' in the stage");
             }
-            Stream.of("version", "version-key", "path").forEach(options::value); // inherited by checks of any type
+            // Checks of any type inherit these.
+            Stream.of("version", "version-key", "path", "expect", "token-file").forEach(options::value);
             Duration interval = options.duration("interval", Duration.ofSeconds(3));
             return new Terms(
                     options.texts("instances").stream().distinct().toList(),
                     interval,
                     options.number("tries", 1, 100_000, 10),
+                    options.number("successes", 1, 100_000, 1),
                     options.duration("timeout", interval));
         }
     }
@@ -56,18 +61,25 @@ public record HealthPoll(Terms terms, HealthCheck check) implements Step {
         if (expected == 0) {
             throw new IllegalStateException("health.instances is empty, so nothing shows that the change works");
         }
+        int failures = 0;
+        int inARow = 0;
         for (int poll = 1; ; poll++) {
             long begun = System.nanoTime();
             List<String> problems = pollOnce();
-            String summary = (expected - problems.size()) + " of " + expected + " healthy at poll " + poll + " of "
-                    + terms.tries()
+            inARow = problems.isEmpty() ? inARow + 1 : 0;
+            failures += problems.isEmpty() ? 0 : 1;
+            String summary = Secrets.hideInAddresses((expected - problems.size()) + " of " + expected
+                    + " healthy at poll " + poll
+                    + (terms.successes() == 1
+                            ? " of " + terms.tries()
+                            : ", " + inARow + " of " + terms.successes() + " times in a row")
                     + problems.stream()
                             .limit(NAMED_MAX)
                             .map(each -> "; " + each)
-                            .collect(Collectors.joining());
-            if (problems.isEmpty()) {
+                            .collect(Collectors.joining()));
+            if (inARow == terms.successes()) {
                 return summary;
-            } else if (poll == terms.tries()) {
+            } else if (failures == terms.tries()) {
                 throw new IllegalStateException(summary);
             }
             progress.accept(summary);
@@ -104,9 +116,14 @@ public record HealthPoll(Terms terms, HealthCheck check) implements Step {
     /// Describes the check for a dry run.
     public String describe() {
         return String.join(", ", terms.instances().isEmpty() ? List.of("no instance, which fails") : terms.instances())
-                + (check instanceof HttpHealth http && !http.version().isEmpty()
-                        ? " must have version " + http.version()
-                        : "")
+                + (check instanceof HttpHealth http ? http.expected().describe() : "")
+                + (terms.successes() > 1 ? ", " + terms.successes() + " times in a row" : "")
                 + "; up to " + terms.tries() + " polls, " + terms.interval().toMillis() + " ms apart";
+    }
+
+    void review(Review review) {
+        if (check instanceof HttpHealth http) {
+            http.addresses().values().forEach(address -> Http.review(address, review));
+        }
     }
 }

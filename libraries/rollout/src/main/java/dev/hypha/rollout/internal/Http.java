@@ -1,11 +1,18 @@
 package dev.hypha.rollout.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP client of a driver, created on first use. It follows no redirects, which could leave the [AllowList].
@@ -42,6 +49,42 @@ final class Http implements AutoCloseable {
 
     static boolean succeeded(HttpResponse<?> response) {
         return response.statusCode() / 100 == 2;
+    }
+
+    /// Such as `status 301, which leads to http://host/ready`.
+    static String status(HttpResponse<?> response) {
+        return "status " + response.statusCode()
+                + response.headers()
+                        .firstValue("Location")
+                        .filter(_ -> response.statusCode() / 100 == 3)
+                        .map(to -> ", which leads to " + Texts.cut(Secrets.hideInAddresses(to), 150)
+                                + "; redirects are not followed, so name that address in the plan")
+                        .orElse("");
+    }
+
+    /// Begins a request.
+    ///
+    /// @param token a file with a bearer token
+    static HttpRequest.Builder request(URI address, Optional<Path> token) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(address);
+        if (token.isPresent()) {
+            String secret = new String(TextFiles.utf8(Files.readAllBytes(token.get())), UTF_8).strip();
+            if (!secret.matches("\\p{Graph}+")) { // the JDK's own message would show it
+                throw new IOException("the token-file " + token.get() + " must contain one token and nothing else");
+            }
+            request.header("Authorization", "Bearer " + secret);
+        }
+        return request;
+    }
+
+    /// Refuses an address that the JDK's client would refuse only when the change is already made.
+    static void review(URI address, Review review) {
+        if (!address.getScheme().matches("https?")) {
+            review.refuse(address + " must begin with http:// or https://");
+        } else if (address.getHost() == null) {
+            review.refuse(address + " has a host or port that Java's HTTP client does not accept, such as a name with"
+                    + " an underscore; use an alias of letters, digits and hyphens, or the IP address");
+        }
     }
 
     @Override

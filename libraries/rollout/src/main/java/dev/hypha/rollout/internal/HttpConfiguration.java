@@ -1,16 +1,13 @@
 package dev.hypha.rollout.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.rollout.spi.ConfigurationStore;
 import dev.hypha.rollout.spi.StepContext;
-import dev.hypha.spi.internal.TextFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -19,6 +16,8 @@ import java.util.function.Predicate;
 ///
 /// @param token a file with a bearer token, which is read for each request
 record HttpConfiguration(Http http, Optional<Path> token) implements ConfigurationStore {
+    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final int ACCEPTED = 202;
     private static final int NOT_FOUND = 404;
     private static final int PRECONDITION_FAILED = 412;
 
@@ -54,6 +53,9 @@ record HttpConfiguration(Http http, Optional<Path> token) implements Configurati
                 content.isPresent()
                         ? write.PUT(HttpRequest.BodyPublishers.ofByteArray(content.get()))
                         : write.DELETE());
+        if (response.statusCode() == ACCEPTED && !Document.haveSameValues(content(current), content)) {
+            awaitChange(target, content(current), context);
+        }
         if (Http.succeeded(response) || (content.isEmpty() && response.statusCode() == NOT_FOUND)) {
             return true;
         } else if (response.statusCode() == PRECONDITION_FAILED) {
@@ -62,16 +64,17 @@ record HttpConfiguration(Http http, Optional<Path> token) implements Configurati
         throw refusal(response);
     }
 
-    private HttpRequest.Builder request(URI target) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(target);
-        if (token.isPresent()) {
-            String secret = new String(TextFiles.utf8(Files.readAllBytes(token.get())), UTF_8).strip();
-            if (!secret.matches("\\p{Graph}+")) { // the JDK's own message would show it
-                throw new IOException("rollout.token-file " + token.get() + " must contain one token and nothing else");
-            }
-            request.header("Authorization", "Bearer " + secret);
+    /// The step's timeout ends the wait, and its message has the progress.
+    private void awaitChange(URI target, Optional<byte[]> old, StepContext context)
+            throws IOException, InterruptedException {
+        context.progress(target + " has accepted the change with status 202, but still has the old document");
+        while (Document.haveSameValues(old, read(target))) {
+            Thread.sleep(LOOK);
         }
-        return request;
+    }
+
+    private HttpRequest.Builder request(URI target) throws IOException {
+        return Http.request(target, token);
     }
 
     private static Optional<byte[]> content(HttpResponse<byte[]> response) throws IOException {
@@ -85,7 +88,7 @@ record HttpConfiguration(Http http, Optional<Path> token) implements Configurati
 
     /// Leaves out the body, which may repeat secrets of the configuration.
     private static IOException refusal(HttpResponse<?> response) {
-        return new IOException(response.request().method() + " " + response.uri() + " was answered with status "
-                + response.statusCode());
+        return new IOException(
+                response.request().method() + " " + response.uri() + " was answered with " + Http.status(response));
     }
 }

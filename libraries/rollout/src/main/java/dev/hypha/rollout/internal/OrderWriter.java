@@ -28,11 +28,30 @@ public record OrderWriter(PlanStore planStore, String plan) {
 
     /// Returns the tenants that accepted the order.
     public List<String> give(TaskInput.Order order, Set<String> tenants) throws InterruptedException {
-        List<Versioned<TaskRecord>> chosen = choose(tenants);
+        if (order.verb() == Verb.SKIP && tenants.isEmpty()) {
+            throw RolloutException.Kind.REFUSED.because("a skip needs the names of its tenants; add --tenant");
+        } else if (order.verb() == Verb.APPROVE && !tenants.isEmpty()) {
+            throw RolloutException.Kind.REFUSED.because("an approval is for a whole wave; leave the tenants out");
+        }
+        PlanTasks planTasks = new StatusReader(planStore, plan).tasks();
+        PlanEventWriter events = new PlanEventWriter(planStore);
+        events.record(planTasks); // the state that this order ends
+        List<String> accepted = give(planTasks, order, tenants);
+        try {
+            events.record(new StatusReader(planStore, plan).tasks()); // there may be no driver to do it
+        } catch (CoordinationException | RolloutException e) {
+            DriverContext.LOG.debug("the order is stored, and a driver adds the event of the plan", e);
+        }
+        return accepted;
+    }
+
+    private List<String> give(PlanTasks planTasks, TaskInput.Order order, Set<String> tenants)
+            throws InterruptedException {
+        List<Versioned<TaskRecord>> chosen = choose(planTasks, tenants);
         Map<String, List<String>> refusals = new LinkedHashMap<>();
         List<Versioned<TaskRecord>> accepting = new ArrayList<>();
         for (Versioned<TaskRecord> task : chosen) {
-            TaskGuards.refusal(task.value(), order.verb())
+            TaskGuards.refusal(planTasks, task.value(), order.verb())
                     .ifPresentOrElse(
                             why -> refusals.computeIfAbsent(why, _ -> new ArrayList<>())
                                     .add(task.value().tenant()),
@@ -47,7 +66,8 @@ public record OrderWriter(PlanStore planStore, String plan) {
                     .map(task -> task.value().tenant())
                     .toList();
         } else if (accepting.isEmpty() || (!tenants.isEmpty() && !refusals.isEmpty())) {
-            throw RolloutException.Kind.REFUSED.because("the " + order.verb().text() + " of " + plan + " is refused"
+            throw RolloutException.Kind.REFUSED.because("the "
+                    + (order.verb() == Verb.APPROVE ? "approval" : order.verb().text()) + " of " + plan + " is refused"
                     + refusals.entrySet().stream()
                             .limit(REASONS_SHOWN)
                             .map(each -> ". " + each.getValue().getFirst()
@@ -58,7 +78,7 @@ public record OrderWriter(PlanStore planStore, String plan) {
                             .collect(Collectors.joining()));
         }
         // The last tasks stop first, so that none starts in the slot of one that was just stopped.
-        boolean forward = order.verb() == Verb.RESUME || order.verb() == Verb.RETRY;
+        boolean forward = Set.of(Verb.RESUME, Verb.RETRY, Verb.APPROVE).contains(order.verb());
         Set<String> accepted = apply(forward ? accepting : accepting.reversed(), order, Condition.always());
         if (order.verb() == Verb.CANCEL) {
             cancelWithoutDriver();
@@ -69,12 +89,10 @@ public record OrderWriter(PlanStore planStore, String plan) {
                 .toList();
     }
 
-    private List<Versioned<TaskRecord>> choose(Set<String> tenants) throws InterruptedException {
+    private List<Versioned<TaskRecord>> choose(PlanTasks planTasks, Set<String> tenants) {
         Set<String> missing = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         tenants.forEach(name -> missing.add(name.strip()));
-        List<Versioned<TaskRecord>> chosen = planStore
-                .tasks(planStore.plan(plan).value().id())
-                .stream()
+        List<Versioned<TaskRecord>> chosen = planTasks.tasks().stream()
                 .filter(task -> tenants.isEmpty() || missing.remove(task.value().tenant()))
                 .toList();
         if (!missing.isEmpty()) {
@@ -148,6 +166,7 @@ public record OrderWriter(PlanStore planStore, String plan) {
             throw RolloutException.Kind.REFUSED.because("the plan " + plan + " has not ended ("
                     + planTasks.summary().counts() + "); cancel it first");
         }
+        new PlanEventWriter(planStore).record(planTasks);
         planStore.remove(planTasks.plan());
     }
 }

@@ -75,7 +75,7 @@ public final class PlanCleaner implements Runnable {
     public void sweep(Instant now, long eventBytesMax) throws InterruptedException {
         List<String> surplus = new ArrayList<>();
         long bytes = 0;
-        for (RolloutEvent event : new EventFeed(planStore, "").after(0).reversed()) {
+        for (RolloutEvent event : EventFeed.ofTasks(planStore, "").after(0).reversed()) {
             bytes += EVENT_BYTES
                     + 2L * event.id().length()
                     + event.details().toString().length();
@@ -120,6 +120,12 @@ public final class PlanCleaner implements Runnable {
             store.forget(plan);
             planStore.delete(
                     planStore.events.list(PlanStore.EVENTS + plan + "/").all().keySet());
+            planStore.delete(planStore
+                    .planEvents
+                    .list(PlanStore.PLAN_EVENTS + plan + "/")
+                    .all()
+                    .keySet());
+            planStore.delete(List.of(PlanStore.PHASES + plan));
             planStore.delete(tasks.reversed().stream()
                     .map(task -> PlanStore.TASKS + task.value().id())
                     .toList());

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.rollout.PlanPreview;
 import dev.hypha.rollout.spi.Stage;
+import dev.hypha.rollout.spi.Step;
 import dev.hypha.text.Options;
 import dev.hypha.text.YamlValues;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +39,10 @@ public final class PlanReader {
     private static final int CONCURRENCY_MAX = 256;
     private static final int PLAN_BYTES_MAX = 200_000;
     private static final int TENANT_BYTES_MAX = 50_000;
+    private static final int RULES_BYTES_MAX = 30_000;
+    private static final int GATES_MAX = 200;
+    private static final int WARNINGS_MAX = 20;
+    private static final int WARNING_LENGTH_MAX = 400;
     private static final int LOCKS_MAX = 50;
     private static final int LOCK_LENGTH_MAX = 600;
 
@@ -45,9 +52,8 @@ public final class PlanReader {
     private static final int STAGE_BYTES = 180;
 
     private final ExtensionRegistry registry;
-
-    /// Each mistake, with the tenants that have it.
-    private final Map<String, Set<String>> problems = new LinkedHashMap<>();
+    private final Findings problems = new Findings();
+    private final Findings warnings = new Findings();
 
     /// What a driver answers. Either the problems or the plan are empty.
     public record Checked(
@@ -59,10 +65,27 @@ public final class PlanReader {
             return new Checked(problems, Optional.empty(), List.of(), Optional.empty());
         }
 
-        /// Replaces the tasks by what they would change.
-        public Checked withPreview(ExtensionRegistry registry) {
-            return new Checked(problems, plan, List.of(), plan.map(valid -> new DryRun(registry, valid).of(tasks)));
+        /// Replaces the tasks by what they would change, and adds the warnings of that.
+        public Checked withPreview(ExtensionRegistry registry, boolean showsSecrets) {
+            if (plan.isEmpty()) {
+                return this;
+            }
+            DryRun dryRun = new DryRun(registry, plan.get(), showsSecrets);
+            PlanPreview changes = dryRun.of(tasks);
+            PlanRules rules = PlanRules.of(plan.get());
+            List<String> all = new ArrayList<>(rules.warnings());
+            all.addAll(some(dryRun.warnings(tasks)));
+            return new Checked(
+                    problems, Optional.of(plan.get().with(rules.warningOf(all))), List.of(), Optional.of(changes));
         }
+    }
+
+    private static List<String> some(List<String> warnings) {
+        return Stream.concat(
+                        warnings.stream().limit(WARNINGS_MAX).map(each -> Texts.cut(each, WARNING_LENGTH_MAX)),
+                        Stream.of("and " + (warnings.size() - WARNINGS_MAX) + " more warnings")
+                                .filter(_ -> warnings.size() > WARNINGS_MAX))
+                .toList();
     }
 
     public PlanReader(ExtensionRegistry registry) {
@@ -75,26 +98,25 @@ public final class PlanReader {
     /// @param application the driver's settings
     public Checked read(String plan, String suffix, Map<String, String> application) {
         Optional<Checked> read = YamlValues.read(plan, "the plan", LENGTH_MAX, this::problem)
-                .map(tree -> read(new Options("", tree, this::problem), suffix, application));
-        if (problems.isEmpty()) {
-            return read.orElseThrow();
-        }
-        int all = read.map(checked -> checked.tasks().size()).orElse(0);
-        List<String> lines = new ArrayList<>();
-        problems.forEach((text, tenants) -> lines.add(text
-                + (tenants.isEmpty() || tenants.size() == all
-                        ? ""
-                        : " (for " + tenants.iterator().next()
-                                + (tenants.size() > 1 ? " and " + (tenants.size() - 1) + " more" : "") + ")")));
-        return Checked.refused(lines);
+                .map(tree -> read(
+                        new Options("", tree, this::problem),
+                        PlanNotation.review(plan, new Review(problems::add, warnings::add)),
+                        suffix,
+                        application));
+        return problems.isEmpty()
+                ? read.orElseThrow()
+                : Checked.refused(problems.lines(
+                        read.map(checked -> checked.tasks().size()).orElse(0)));
     }
 
-    private Checked read(Options root, String suffix, Map<String, String> application) {
+    private Checked read(Options root, Set<String> numerals, String suffix, Map<String, String> application) {
         String name = name(root, "name");
         String id = name + "-" + suffix;
-        Map<String, Object> settings = new TreeMap<>(Comparator.comparing(Options::bare));
-        settings.putAll(application);
-        settings.putAll(Document.flatten(root.map("settings")));
+        Map<String, Object> own = Document.flatten(root.map("settings"));
+        Set<String> overridden = own.keySet().stream().map(Options::bare).collect(Collectors.toSet());
+        Map<String, Object> settings = new LinkedHashMap<>(new TreeMap<>(application));
+        settings.keySet().removeIf(key -> overridden.contains(Options.bare(key)));
+        settings.putAll(own);
         PlanRecord typed = new PlanRecord(
                 id,
                 name,
@@ -106,9 +128,18 @@ public final class PlanReader {
                 stages(root),
                 0);
         List<TaskRecord.Assignment> tasks = new ArrayList<>();
-        for (TaskRecord.Assignment each : tenants(root, id)) {
+        List<TaskRecord.Assignment> tenants = tenants(root, id);
+        PlanRules rules = new PlanRules(
+                PlanRules.FORMAT,
+                root.value("max-failures").map(_ -> root.number("max-failures", 1, TENANTS_MAX, 1)),
+                root.value("max-retries").map(_ -> root.number("max-retries", 0, 1000, 0)),
+                gates(root, tenants),
+                numerals,
+                List.of());
+        PlanRecord ruled = typed.with(rules);
+        for (TaskRecord.Assignment each : tenants) {
             tasks.add(new TaskRecord.Assignment(
-                    id, each.tenant(), tasks.size(), each.wave(), each.settings(), checkSteps(typed, each)));
+                    id, each.tenant(), tasks.size(), each.wave(), each.settings(), checkSteps(ruled, each)));
         }
         root.refuseUnknown();
 
@@ -117,7 +148,8 @@ public final class PlanReader {
         Set<String> locks = new TreeSet<>(typed.locks());
         tasks.forEach(
                 task -> task.locks().stream().filter(lock -> !seen.add(lock)).forEach(locks::add));
-        long bytes = size(List.of(typed, locks), PLAN_BYTES_MAX, "stages and settings");
+        long bytes = (long) size(List.of(typed, locks), PLAN_BYTES_MAX, "stages and settings")
+                + size(rules, RULES_BYTES_MAX, "'waves' and the numbers with an exponent");
         for (TaskRecord.Assignment task : tasks) {
             bytes += size(task, TENANT_BYTES_MAX, "the settings of " + task.tenant())
                     + TASK_BYTES
@@ -126,17 +158,39 @@ public final class PlanReader {
         return new Checked(
                 List.of(),
                 Optional.of(new PlanRecord(
-                        id,
-                        name,
-                        typed.submitted(),
-                        typed.queue(),
-                        typed.maxConcurrency(),
-                        List.copyOf(locks),
-                        settings,
-                        typed.stages(),
-                        bytes)),
+                                id,
+                                name,
+                                typed.submitted(),
+                                typed.queue(),
+                                typed.maxConcurrency(),
+                                List.copyOf(locks),
+                                settings,
+                                typed.stages(),
+                                bytes)
+                        .with(rules.warningOf(some(warnings.lines(tasks.size()))))),
                 tasks,
                 Optional.empty());
+    }
+
+    private Map<Integer, PlanRules.Gate> gates(Options root, List<TaskRecord.Assignment> tenants) {
+        Map<Integer, PlanRules.Gate> gates = new TreeMap<>();
+        for (Options gate : root.value("waves").isEmpty() ? List.<Options>of() : elements(root, "waves", GATES_MAX)) {
+            int wave = gate.text("wave").isEmpty() ? -1 : gate.number("wave", 0, TENANTS_MAX, -1);
+            PlanRules.Gate read =
+                    new PlanRules.Gate(gate.duration("wait", Duration.ZERO), gate.flag("approval", false));
+            gate.refuseUnknown();
+            if (wave < 0 || tenants.isEmpty()) {
+                continue; // already reported
+            }
+            if (tenants.stream().noneMatch(tenant -> tenant.wave() == wave)) {
+                gate.problem("wave", "is " + wave + ", but no tenant is in that wave");
+            } else if (read.delay().isPositive() && wave == tenants.getFirst().wave()) {
+                gate.problem("wait", "counts from the end of the lower waves, but wave " + wave + " is the first");
+            } else if (gates.put(wave, read) != null) {
+                root.problem("waves", "has wave " + wave + " twice");
+            }
+        }
+        return gates;
     }
 
     private List<Stage> stages(Options root) {
@@ -186,18 +240,26 @@ public final class PlanReader {
 
     /// Creates all steps and checks of a tenant, and returns its locks.
     private List<String> checkSteps(PlanRecord plan, TaskRecord.Assignment tenant) {
-        Consumer<String> own = text ->
-                problems.computeIfAbsent(text, _ -> new LinkedHashSet<>()).add(tenant.tenant());
+        Consumer<String> own = text -> problems.add(text, tenant.tenant());
+        Review review = new Review(own, text -> warnings.add(text, tenant.tenant()));
         TenantPlan resolved = new TenantPlan(registry, plan, tenant, own);
         Set<String> locks =
                 new LinkedHashSet<>(List.of("tenant " + tenant.tenant().toLowerCase(Locale.ROOT)));
         var unusedVersion = resolved.version();
         for (int stage = 0; stage < plan.stages().size(); stage++) {
-            var unusedCheck = resolved.health(stage);
-            for (int step = 0; step < plan.stages().get(stage).steps().size(); step++) {
-                locks.addAll(resolved.step(stage, step, "key", 0).step().touches());
+            String path = "stages[" + plan.stages().get(stage).name() + "]";
+            resolved.health(stage).ifPresent(poll -> poll.review(review.at(path + ".health")));
+            for (int index = 0; index < plan.stages().get(stage).steps().size(); index++) {
+                Step step = resolved.step(stage, index, "key", 0).step();
+                locks.addAll(step.touches());
+                switch (step) {
+                    case SetConfiguration edit -> edit.review(review.at(path + ".steps[" + index + "]"));
+                    case HealthPoll poll -> poll.review(review.at(path + ".steps[" + index + "]"));
+                    default -> {}
+                }
             }
         }
+        resolved.settings().reviewUnused(plan.settings(), tenant.settings(), review);
         if (locks.size() > LOCKS_MAX
                 || locks.stream()
                         .anyMatch(lock -> lock.length() > LOCK_LENGTH_MAX
@@ -253,6 +315,6 @@ public final class PlanReader {
     }
 
     private void problem(String text) {
-        problems.putIfAbsent(text, new LinkedHashSet<>());
+        problems.add(text);
     }
 }

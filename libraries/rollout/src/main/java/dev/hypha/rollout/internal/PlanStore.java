@@ -8,6 +8,7 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
+import dev.hypha.rollout.PlanEvent;
 import dev.hypha.rollout.PlanStatus;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.RolloutEvent;
@@ -36,6 +37,8 @@ public final class PlanStore {
     static final String PLANS = STATE + "plan/";
     static final String TASKS = STATE + "task/";
     static final String EVENTS = "event/";
+    static final String PLAN_EVENTS = "plan-event/";
+    static final String PHASES = "phase/";
     static final String GOOD = "good/";
     static final String HEARTBEAT = "heartbeat";
     private static final String RESERVED = "reserved-bytes";
@@ -51,6 +54,8 @@ public final class PlanStore {
     final Coordination coordination;
     final Registers<Stored> states;
     final Registers<RolloutEvent> events;
+    final Registers<PlanEvent> planEvents;
+    final Registers<PlanEventWriter.Phase> phases;
     final Registers<GoodVersions> good;
     final Registers<Beat> beats;
     private final Registers<String> locks;
@@ -72,6 +77,8 @@ public final class PlanStore {
         this.coordination = coordination;
         this.states = coordination.registers(SPACE, Stored.class);
         this.events = coordination.registers(SPACE, RolloutEvent.class);
+        this.planEvents = coordination.registers(SPACE, PlanEvent.class);
+        this.phases = coordination.registers(SPACE, PlanEventWriter.Phase.class);
         this.good = coordination.registers(SPACE, GoodVersions.class);
         this.beats = coordination.registers(SPACE, Beat.class);
         this.locks = coordination.registers(SPACE, String.class);
@@ -98,7 +105,7 @@ public final class PlanStore {
         return plan(idOrName).value().id();
     }
 
-    static void enter(Schedule schedule, Stored stored, long revision) {
+    private static void enter(Schedule schedule, Stored stored, long revision) {
         stored.plan().ifPresent(plan -> schedule.addPlan(new Versioned<>(plan, revision)));
         stored.task().ifPresent(task -> schedule.put(new Versioned<>(task, revision)));
     }
@@ -220,6 +227,16 @@ public final class PlanStore {
             versions.pollFirstEntry();
         }
         return good.putting(GOOD + task.tenant(), new GoodVersions(versions), Condition.always());
+    }
+
+    /// Removes the version of a task whose change is being undone by the rollback of another plan.
+    Versioned<GoodVersions> withdrawVersion(TaskRecord task) throws InterruptedException {
+        return good.update(GOOD + task.tenant(), before -> {
+            Map<String, String> versions =
+                    new LinkedHashMap<>(before.map(GoodVersions::byPlan).orElse(Map.of()));
+            versions.remove(task.plan());
+            return new GoodVersions(versions);
+        });
     }
 
     /// Commits the writes of many items in order, with as many items in each commit as fit.

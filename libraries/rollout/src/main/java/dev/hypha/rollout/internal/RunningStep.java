@@ -80,6 +80,16 @@ final class RunningStep implements StepContext {
         }
     }
 
+    List<NewerTask> newerTasks() throws InterruptedException {
+        return runner.newerTasks();
+    }
+
+    /// Keeps the status from showing a version that this step undoes.
+    void withdrawVersion(NewerTask undone) throws InterruptedException {
+        confirm();
+        runner.retryingCoordination(() -> session.context().planStore().withdrawVersion(undone.task()));
+    }
+
     private String stepNumber() {
         return (work.stage() + 1) + "." + (work.step() + 1);
     }

@@ -1,6 +1,7 @@
 package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Versioned;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -128,13 +129,13 @@ final class Schedule {
     }
 
     /// The tasks that can start now, together.
-    List<Admission> admissions(int max) {
+    List<Admission> admissions(int max, Instant now) {
         List<Admission> admitted = new ArrayList<>();
         Set<String> taken = new HashSet<>();
         queues.forEach((queue, activePlans) -> {
             BitSet used = (BitSet) slots.getOrDefault(queue, new BitSet()).clone();
             for (PlanTasks planTasks : activePlans) {
-                boolean hasRoom = planTasks.visitDue(task -> {
+                boolean hasRoom = planTasks.visitDue(now, task -> {
                     if (admitted.size() >= max
                             || used.cardinality() >= planTasks.plan().maxConcurrency()) {
                         return false;
@@ -154,6 +155,23 @@ final class Schedule {
             }
         });
         return admitted;
+    }
+
+    /// Whether time alone will let a task start.
+    boolean waitsForTime(Instant now) {
+        return queues.values().stream().flatMap(Set::stream).anyMatch(planTasks -> planTasks.waitsForTime(now));
+    }
+
+    /// The tasks of later plans that have changed the tenant or a target of a task, the latest plan last.
+    List<NewerTask> newerThan(TaskRecord task, ExtensionRegistry registry) {
+        long own = plan(task.plan()).map(PlanTasks::submittedRevision).orElse(Long.MAX_VALUE);
+        return plans.values().stream()
+                .filter(other -> other.submittedRevision() > own)
+                .sorted(PlanTasks.BY_SUBMISSION)
+                .flatMap(other -> other.changersOf(task.assignment().locks()).stream()
+                        .map(newer -> new NewerTask(
+                                newer, new TenantPlan(registry, other.plan(), newer.assignment(), _ -> {}))))
+                .toList();
     }
 
     private Optional<Obstacle> obstacle(PlanTasks planTasks, TaskRecord task) {
@@ -191,15 +209,17 @@ final class Schedule {
     }
 
     /// Says what a waiting task waits for.
-    String explain(PlanTasks planTasks, TaskRecord task) {
+    String explain(PlanTasks planTasks, TaskRecord task, Instant now) {
         int used = slots.getOrDefault(planTasks.plan().queue(), new BitSet()).cardinality();
         return "waits for "
                 + planTasks
                         .waveBefore(task)
                         .map(other -> "wave " + other.assignment().wave() + " (" + other.tenant() + ": "
                                 + other.state().text() + ")")
+                        .or(() -> planTasks.ruleAgainst(task, now))
                         .or(() -> obstacle(planTasks, task)
-                                .map(it -> "the lock '" + it.lock() + "' of the plan " + it.owner()))
+                                .map(it -> "the lock '" + Secrets.hideInAddresses(it.lock()) + "' of the plan "
+                                        + it.owner()))
                         .orElse(
                                 used >= planTasks.plan().maxConcurrency()
                                         ? "a slot: " + used + " of "

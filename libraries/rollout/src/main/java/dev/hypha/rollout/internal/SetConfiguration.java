@@ -8,55 +8,39 @@ import dev.hypha.rollout.spi.StepContext;
 import dev.hypha.text.Options;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// The step `set-configuration`: replaces a document, or sets and removes keys in it.
 ///
-/// The snapshot is the whole document. A note of the task has the digest of what it last wrote to the target, and
-/// during a write also of what was there before. Any other content is a conflict.
-final class SetConfiguration implements Step {
+/// The snapshot is the whole document. A note of the task has the digest of what the target had after its last write,
+/// and during a write also of what was there before. Any other content is a conflict, and so is a write that would
+/// undo a change of a newer plan.
+record SetConfiguration(URI target, ConfigurationStore store, DocumentEdit edit) implements Step {
+    static final String TYPE = "set-configuration";
+
     private static final String ABSENT = "absent";
+    private static final int SERVICE_KEYS_MAX = 8;
 
-    private final URI target;
-    private final ConfigurationStore store;
-    private final Edit edit;
-
-    /// What the step changes.
+    /// A document as a service has stored it.
     ///
-    /// @param format `json`, `properties`, or empty to tell from the document
-    private record Edit(Optional<String> content, Map<String, Object> set, List<String> remove, String format) {}
-
-    private SetConfiguration(URI target, ConfigurationStore store, Edit edit) {
-        this.target = target;
-        this.store = store;
-        this.edit = edit;
-    }
+    /// @param keys those that the service has set by itself, such as the time of the change
+    /// @param digest of the values of all other keys
+    private record Stamped(Set<String> keys, String digest) {}
 
     static Step of(Options options, Map<String, ConfigurationStore> stores, AllowList allowed) {
         String typed = options.text("target");
         Optional<URI> target = allowed.address(options, "target", typed);
-        String ending = Options.bare(target.map(URI::getPath).orElse("")).replaceFirst("(?s).*[./]", "");
-        Edit edit = new Edit(
-                options.value("content").map(value -> value instanceof String text ? text : Texts.json(value)),
-                Document.flatten(options.map("set")),
-                options.texts("remove"),
-                Options.bare(
-                        options.text("format", ending.matches("json|properties|ya?ml|xml|toml|ini") ? ending : "")));
-        if (edit.content().isEmpty() == (edit.set().isEmpty() && edit.remove().isEmpty())) {
-            options.problem(
-                    "set",
-                    "and 'remove' change keys, and 'content' replaces the document; use exactly one of the two ways");
-        } else if (edit.content().isEmpty() && !edit.format().matches("|json|properties")) {
-            options.problem(
-                    "format",
-                    "must be json or properties to change keys, was '" + edit.format()
-                            + "'; 'content' replaces any document");
-        }
+        DocumentEdit edit = DocumentEdit.of(options, target);
         Optional<ConfigurationStore> store = target.map(uri -> stores.get(uri.getScheme()));
         if (target.isPresent() && store.isEmpty()) {
             options.problem("target", "must begin with one of " + stores.keySet() + ", was '" + typed + "'");
@@ -64,11 +48,32 @@ final class SetConfiguration implements Step {
         return store.isPresent() ? new SetConfiguration(target.orElseThrow(), store.get(), edit) : _ -> {};
     }
 
+    void review(Review review) {
+        edit.misfit().ifPresent(review::refuse);
+        if (store instanceof HttpConfiguration) {
+            Http.review(target, review);
+        } else if (store instanceof FileConfiguration files) {
+            files.review(target, review);
+            if (target.getAuthority() == null && target.getQuery() == null && Files.notExists(Path.of(target))) {
+                review.warn(isNew());
+            }
+        }
+    }
+
+    private String isNew() {
+        return target + " does not exist, so the step creates it"
+                + (edit.content().isEmpty() ? " with only the keys that it sets" : "") + "; check the name";
+    }
+
     @Override
     public void run(StepContext context) throws Exception {
         Optional<byte[]> current = store.read(target);
         checkUntouched(current, context);
-        byte[] next = edited(current);
+        byte[] next = edit.apply(current);
+        List<NewerTask> undone = context.overwrites() ? List.of() : undoneBy(current, Optional.of(next), context);
+        if (!undone.isEmpty()) {
+            throw undone.getLast().conflict(target.toString());
+        }
         // One more byte tells an empty document from a missing one.
         context.saveSnapshot(
                 current.map(bytes -> Arrays.copyOf(bytes, bytes.length + 1)).orElse(new byte[0]));
@@ -86,10 +91,16 @@ final class SetConfiguration implements Step {
         Optional<byte[]> current = store.read(target);
         if (digest(current).equals(digest(before))) {
             fence(current, context);
-        } else {
-            checkUntouched(current, context);
-            replace(current, before, context);
+            return;
         }
+        checkUntouched(current, context);
+        if (context instanceof RunningStep running) {
+            // Before the write: after it, a driver that repeats the step could no longer tell.
+            for (NewerTask each : undoneBy(current, before, context)) {
+                running.withdrawVersion(each);
+            }
+        }
+        replace(current, before, context);
     }
 
     /// Shows the token to the store. A store that has refused the change may refuse this too, which must not keep
@@ -109,13 +120,52 @@ final class SetConfiguration implements Step {
         checkUntouched(store.read(target), context);
     }
 
-    private void checkUntouched(Optional<byte[]> current, StepContext context) {
-        if (!context.overwrites()
-                && context.note(target.toString())
-                        .filter(known -> !known.contains(digest(current)))
+    private void checkUntouched(Optional<byte[]> current, StepContext context) throws InterruptedException {
+        if (context.overwrites()
+                || context.note(target.toString())
+                        .map(known -> known.contains(digest(current)))
+                        .orElse(true)
+                || context.note(stampedNote())
+                        .filter(note -> !note.isEmpty())
+                        .map(note -> Texts.read(note, Stamped.class))
+                        .filter(known -> stamped(current, known.keys()).equals(Optional.of(known)))
                         .isPresent()) {
-            throw conflict();
+            return;
         }
+        List<NewerTask> writers = newerWriters(context);
+        throw writers.isEmpty() ? conflict() : writers.getLast().conflict(target.toString());
+    }
+
+    private List<NewerTask> newerWriters(StepContext context) throws InterruptedException {
+        return context instanceof RunningStep running
+                ? running.newerTasks().stream()
+                        .filter(each -> each.hasWritten(target))
+                        .toList()
+                : List.of();
+    }
+
+    /// The tasks of newer plans that have given a key a value which this write would change.
+    private List<NewerTask> undoneBy(Optional<byte[]> current, Optional<byte[]> next, StepContext context)
+            throws InterruptedException {
+        List<NewerTask> undone = new ArrayList<>();
+        byte[] ours = next.orElse(new byte[0]);
+        for (NewerTask each : newerWriters(context)) {
+            try {
+                byte[] theirs = ours;
+                for (Step step : each.begunSteps()) {
+                    if (step instanceof SetConfiguration other && other.target().equals(target)) {
+                        theirs = other.edit().apply(Optional.of(theirs));
+                    }
+                }
+                if (!Collections.disjoint(
+                        edit.differingKeys(current.orElse(new byte[0]), ours), edit.differingKeys(theirs, ours))) {
+                    undone.add(each);
+                }
+            } catch (IOException theirChangeNoLongerFits) {
+                undone.add(each);
+            }
+        }
+        return undone;
     }
 
     private void replace(Optional<byte[]> current, Optional<byte[]> next, StepContext context) throws Exception {
@@ -124,20 +174,34 @@ final class SetConfiguration implements Step {
         if (!store.write(target, next, found -> either.contains(digest(found)), context)) {
             throw conflict();
         }
-        Optional<byte[]> stored = store.read(target);
-        context.note(target.toString(), digest(isReformatted(next, stored) ? stored : next));
+        // A file has what was written. A service may change the layout, and add fields.
+        Optional<byte[]> stored = store instanceof FileConfiguration ? next : store.read(target);
+        context.note(target.toString(), digest(stored));
+        String stamped = "";
+        if (stored.isPresent() && next.isPresent() && !Arrays.equals(stored.get(), next.get())) {
+            stamped = Optional.of(edit.differingKeys(stored.get(), next.get()))
+                    .filter(keys -> keys.size() <= SERVICE_KEYS_MAX)
+                    .flatMap(keys -> stamped(stored, keys))
+                    .map(Texts::json)
+                    .orElse("");
+        }
+        if (!stamped.equals(context.note(stampedNote()).orElse(""))) {
+            context.note(stampedNote(), stamped);
+        }
     }
 
-    /// A service may return the same JSON in another layout.
-    private static boolean isReformatted(Optional<byte[]> written, Optional<byte[]> stored) {
+    private String stampedNote() {
+        return "stamped " + Texts.digest(target.toString().getBytes(UTF_8));
+    }
+
+    private Optional<Stamped> stamped(Optional<byte[]> document, Set<String> keys) {
         try {
-            return written.isPresent()
-                    && stored.isPresent()
-                    && Document.of(written.get())
-                            .values(true)
-                            .equals(Document.of(stored.get()).values(true));
-        } catch (IOException notJson) {
-            return false;
+            Map<String, String> values =
+                    Document.of(document.orElse(new byte[0])).values(edit.formatOf(document));
+            values.keySet().removeAll(keys);
+            return Optional.of(new Stamped(keys, Texts.digest(Texts.json(values).getBytes(UTF_8))));
+        } catch (IOException | IllegalArgumentException hasNoKeys) {
+            return Optional.empty();
         }
     }
 
@@ -150,21 +214,6 @@ final class SetConfiguration implements Step {
         return content.map(Texts::digest).orElse(ABSENT);
     }
 
-    private byte[] edited(Optional<byte[]> current) throws IOException {
-        return edit.content().isPresent()
-                ? edit.content().get().getBytes(UTF_8)
-                : Document.of(current.orElse(new byte[0])).edit(isJson(current), edit.set(), edit.remove());
-    }
-
-    /// Any text can be read as properties, so that format is never guessed.
-    private boolean isJson(Optional<byte[]> current) throws IOException {
-        if (edit.format().isEmpty() && current.filter(Document::isJson).isEmpty()) {
-            throw new IOException("the format of " + target
-                    + " is not known; add 'format: json' or 'format: properties' to the step");
-        }
-        return !edit.format().equals("properties");
-    }
-
     @Override
     public Set<String> touches() {
         return Set.of(target.toString());
@@ -172,25 +221,42 @@ final class SetConfiguration implements Step {
 
     @Override
     public List<Difference> preview(Map<String, byte[]> assumed) throws Exception {
+        return preview(assumed, _ -> {});
+    }
+
+    /// Describes the change.
+    ///
+    /// @param warnings receives what [#review] cannot know, because it reads no documents
+    List<Difference> preview(Map<String, byte[]> assumed, Consumer<String> warnings) throws Exception {
         Optional<byte[]> current = assumed.containsKey(target.toString())
                 ? Optional.ofNullable(assumed.get(target.toString()))
                 : store.read(target);
-        byte[] next = edited(current);
-        assumed.put(target.toString(), next);
-        Stream<Difference> all = Stream.of(new Difference(
-                target.toString(), current.map(bytes -> Document.of(bytes).text()), edit.content()));
-        if (edit.content().isEmpty()) {
-            Map<String, String> before =
-                    Document.of(current.orElse(new byte[0])).values(isJson(current));
-            Map<String, String> after = Document.of(next).values(isJson(current));
-            all = Stream.concat(before.keySet().stream(), after.keySet().stream())
-                    .distinct()
-                    .sorted()
-                    .map(key -> new Difference(
-                            key + " in " + target,
-                            Optional.ofNullable(before.get(key)),
-                            Optional.ofNullable(after.get(key))));
+        if (current.isEmpty() && !(store instanceof FileConfiguration)) {
+            warnings.accept(isNew());
         }
-        return all.filter(each -> !each.before().equals(each.after())).toList();
+        byte[] next = edit.apply(current);
+        assumed.put(target.toString(), next);
+        List<Difference> all = new ArrayList<>();
+        if (edit.content().isPresent()) {
+            all.add(new Difference(
+                    target.toString(),
+                    current.map(bytes -> Document.of(bytes).text()),
+                    Optional.of(new String(next, UTF_8))));
+        } else {
+            Map<String, String> before =
+                    Document.of(current.orElse(new byte[0])).values(edit.formatOf(current));
+            Map<String, String> after = Document.of(next).values(edit.formatOf(current));
+            Set<String> keys = new TreeSet<>(before.keySet());
+            keys.addAll(after.keySet());
+            if (edit.formatOf(current) != Document.Format.PROPERTIES) {
+                keys.stream()
+                        .filter(key -> !before.containsKey(key) && key.matches(".*\\[\\d+].*"))
+                        .forEach(key -> warnings.accept(target + " has no list for '" + key
+                                + "', so the brackets become part of a new key; set the whole list"));
+            }
+            keys.forEach(key -> all.add(new Difference(
+                    key + " in " + target, Optional.ofNullable(before.get(key)), Optional.ofNullable(after.get(key)))));
+        }
+        return all.stream().filter(each -> !each.before().equals(each.after())).toList();
     }
 }

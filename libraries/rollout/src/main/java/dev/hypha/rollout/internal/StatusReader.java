@@ -2,8 +2,10 @@ package dev.hypha.rollout.internal;
 
 import dev.hypha.coordination.Versioned;
 import dev.hypha.rollout.PlanStatus;
+import dev.hypha.rollout.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// Puts the status of a plan together from its tasks, the schedule and the heartbeat.
@@ -40,11 +42,11 @@ public record StatusReader(PlanStore planStore, String id) {
                                 task.state(),
                                 task.wish().map(TaskInput.Verb::text),
                                 task.waits()
-                                        ? schedule.explain(planTasks, task)
+                                        ? schedule.explain(planTasks, task, Instant.now())
                                         : task.runs()
                                                 ? beat.map(last -> progress(task, last))
                                                         .orElse("")
-                                                : task.reason(),
+                                                : outcome(planTasks.rules(), task),
                                 task.stages().stream()
                                         .map(stage ->
                                                 new PlanStatus.StageStatus(stage.name(), stage.state(), stage.health()))
@@ -52,9 +54,24 @@ public record StatusReader(PlanStore planStore, String id) {
                                 Optional.ofNullable(good.get(PlanStore.GOOD + task.tenant()))
                                         .flatMap(versions -> versions.value().latest()),
                                 task.times(),
-                                TaskGuards.accepted(task)))
+                                TaskGuards.accepted(planTasks, task)))
                         .toList(),
                 beat.map(PlanStore.Beat::driver));
+    }
+
+    private static String outcome(PlanRules rules, TaskRecord task) {
+        if (task.isSkipped()) {
+            return "skipped" + (task.reason().isEmpty() ? "" : "; " + task.reason());
+        }
+        return task.reason()
+                + (task.state() == RolloutState.FAILED && task.retries() > 0
+                        ? " (retry " + task.retries()
+                                + rules.maxRetries().map(max -> " of " + max).orElse("") + ")"
+                        : "");
+    }
+
+    public List<String> warnings() throws InterruptedException {
+        return PlanRules.of(planStore.plan(id).value()).warnings();
     }
 
     private static String progress(TaskRecord task, PlanStore.Beat beat) {

@@ -9,10 +9,27 @@ import java.util.stream.Stream;
 final class TaskGuards {
     private TaskGuards() {}
 
+    /// Also applies the rules of the plan.
+    static Optional<String> refusal(PlanTasks plan, TaskRecord task, TaskInput.Verb verb) {
+        if (verb == TaskInput.Verb.APPROVE) {
+            return plan.awaitsApproval(task) ? Optional.empty() : Optional.of("it is not its turn for an approval");
+        } else if (verb == TaskInput.Verb.RESUME && task.waits() && plan.awaitsApproval(task)) {
+            return Optional.of("it waits for an approval; give it with 'hypha plan approve'");
+        }
+        return refusal(task, verb)
+                .or(() -> plan.rules()
+                        .maxRetries()
+                        .filter(max -> verb == TaskInput.Verb.RETRY && task.retries() >= max)
+                        .map(max -> "it has used up max-retries, which is " + max
+                                + "; skip it, roll it back, or submit a new plan"));
+    }
+
     static Optional<String> refusal(TaskRecord task, TaskInput.Verb verb) {
         RolloutState state = task.state();
         Optional<TaskInput.Verb> wish = task.wish();
-        if (wish.isPresent()
+        if (verb == TaskInput.Verb.SKIP && task.isSkipped()) {
+            return Optional.of("it is already skipped");
+        } else if (wish.isPresent()
                 && (wish.get() == verb
                         || (wish.get() != TaskInput.Verb.PAUSE
                                 && (verb == TaskInput.Verb.PAUSE || verb == TaskInput.Verb.RESUME)))) {
@@ -24,6 +41,10 @@ final class TaskGuards {
             case RESUME -> state == RolloutState.PAUSED || wish.isPresent();
             case CANCEL -> state.isActive() || state == RolloutState.PAUSED || state == RolloutState.FAILED;
             case RETRY -> state == RolloutState.FAILED;
+            case SKIP -> state == RolloutState.QUEUED || !(state.isActive() || state == RolloutState.COMPLETED);
+            case APPROVE ->
+                (state == RolloutState.QUEUED || state == RolloutState.PAUSED)
+                        && !task.marks().contains(TaskRecord.Mark.APPROVED);
             case ROLLBACK ->
                 switch (state) {
                     case ROLLBACK_QUEUED, ROLLING_BACK, ROLLED_BACK -> false;
@@ -38,9 +59,9 @@ final class TaskGuards {
         return stages.stream().anyMatch(stage -> stage.begun() > 0);
     }
 
-    static List<String> accepted(TaskRecord task) {
+    static List<String> accepted(PlanTasks plan, TaskRecord task) {
         return Stream.of(TaskInput.Verb.values())
-                .filter(verb -> refusal(task, verb).isEmpty())
+                .filter(verb -> refusal(plan, task, verb).isEmpty())
                 .map(TaskInput.Verb::text)
                 .toList();
     }

@@ -13,7 +13,9 @@ public sealed interface TaskInput {
         RESUME,
         CANCEL,
         RETRY,
-        ROLLBACK;
+        ROLLBACK,
+        SKIP,
+        APPROVE;
 
         String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -24,7 +26,8 @@ public sealed interface TaskInput {
     ///
     /// @param afresh for a retry
     /// @param overwrite for a retry or a rollback
-    record Order(Verb verb, boolean afresh, boolean overwrite) implements TaskInput {}
+    /// @param by who gives it
+    record Order(Verb verb, boolean afresh, boolean overwrite, String by) implements TaskInput {}
 
     /// The task gets its turn.
     record Admit(TaskRecord.Tenure tenure) implements TaskInput {}

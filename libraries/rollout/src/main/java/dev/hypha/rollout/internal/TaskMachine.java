@@ -7,6 +7,7 @@ import dev.hypha.rollout.RolloutException;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.internal.TaskInput.Verb;
 import dev.hypha.rollout.internal.TaskInput.Work;
+import dev.hypha.rollout.internal.TaskRecord.Mark;
 import dev.hypha.rollout.internal.TaskRecord.Position;
 import dev.hypha.rollout.internal.TaskRecord.StageRecord;
 import dev.hypha.rollout.internal.TaskRecord.Tenure;
@@ -15,11 +16,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,6 +35,7 @@ final class TaskMachine {
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<StageRecord> stages;
     private final Map<String, String> notes;
+    private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     private RolloutState state;
     private Optional<Verb> wish;
     private Optional<Tenure> tenure;
@@ -44,6 +47,9 @@ final class TaskMachine {
     private Optional<Instant> endedAt;
     private String reason;
 
+    /// Who has given the order; its first event says so.
+    private Optional<String> by = Optional.empty();
+
     record Transition(TaskRecord next, List<RolloutEvent> events) {}
 
     private TaskMachine(TaskRecord task, Instant now) {
@@ -51,6 +57,7 @@ final class TaskMachine {
         this.now = now.truncatedTo(ChronoUnit.MILLIS);
         stages = new ArrayList<>(task.stages());
         notes = new TreeMap<>(task.memory().notes());
+        marks.addAll(task.marks());
         state = task.state();
         wish = task.wish();
         tenure = task.tenure();
@@ -78,7 +85,8 @@ final class TaskMachine {
                         TaskRecord.Memory.EMPTY,
                         new PlanStatus.TaskTimes(Optional.empty(), Optional.empty(), Optional.empty()),
                         "",
-                        0),
+                        0,
+                        Set.of()),
                 now);
         machine.emit(Kind.TASK_QUEUED);
         return machine.result();
@@ -133,7 +141,8 @@ final class TaskMachine {
                         new TaskRecord.Memory(checkpoint, outputs, notes, untidy),
                         new PlanStatus.TaskTimes(startedAt, endedAt, duration),
                         reason,
-                        before.sequence() + events.size()),
+                        before.sequence() + events.size(),
+                        marks),
                 events);
     }
 
@@ -144,6 +153,7 @@ final class TaskMachine {
             throw RolloutException.Kind.REFUSED.because(
                     before.tenant() + " refuses the " + order.verb().text() + ": " + why);
         });
+        by = Optional.of(order.by());
         if (order.verb() == Verb.ROLLBACK) {
             position = position.overwriting(order.overwrite());
         }
@@ -151,6 +161,15 @@ final class TaskMachine {
             retry(order);
         } else if (order.verb() == Verb.RESUME) {
             resume();
+        } else if (order.verb() == Verb.APPROVE) {
+            marks.add(Mark.APPROVED);
+            emit(Kind.TASK_RESUMED, "approved", true);
+        } else if (order.verb() == Verb.SKIP) {
+            marks.add(Mark.SKIPPED);
+            emit(Kind.STOP_REQUESTED, "order", order.verb().text());
+            if (TaskGuards.refusal(before, Verb.CANCEL).isEmpty()) {
+                stop(Verb.CANCEL);
+            }
         } else if (before.runs()) {
             wish = Optional.of(order.verb());
             emit(Kind.STOP_REQUESTED, "order", order.verb().text());
@@ -165,6 +184,7 @@ final class TaskMachine {
         for (int i = position.stage(); i < stages.size(); i++) {
             stages.set(i, stages.get(i).queuedAgain());
         }
+        marks.remove(Mark.HAS_FAILED);
         enqueue(RolloutState.QUEUED);
         emit(
                 Kind.TASK_RETRIED,
@@ -290,6 +310,7 @@ final class TaskMachine {
             failRollback(why);
             return;
         }
+        marks.add(Mark.HAS_FAILED);
         setStageState(RolloutState.FAILED, stage().begun());
         emit(Kind.STAGE_FAILED, "stage", stage().name(), "reason", why);
         reason = "stage " + stage().name() + ": " + why;
@@ -364,10 +385,8 @@ final class TaskMachine {
     }
 
     private void emit(Kind kind, Object... keysAndValues) {
-        Map<String, String> details = new LinkedHashMap<>();
-        for (int i = 0; i < keysAndValues.length; i += 2) {
-            details.put(keysAndValues[i].toString(), keysAndValues[i + 1].toString());
-        }
+        Map<String, String> details = EventDetails.of(kind, stages, position, keysAndValues);
+        by.filter(_ -> events.isEmpty()).ifPresent(who -> details.put("by", who));
         events.add(new RolloutEvent(
                 before.plan(), before.tenant(), before.sequence() + events.size() + 1, 0, now, kind, details));
     }

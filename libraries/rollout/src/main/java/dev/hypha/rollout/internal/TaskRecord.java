@@ -4,7 +4,9 @@ import dev.hypha.rollout.PlanStatus;
 import dev.hypha.rollout.RolloutState;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// A task as it is stored. Only [TaskMachine] changes it. The names of all components are keys of stored JSON.
 ///
@@ -22,7 +24,23 @@ public record TaskRecord(
         Memory memory,
         PlanStatus.TaskTimes times,
         String reason,
-        long sequence) {
+        long sequence,
+        Set<Mark> marks) {
+
+    /// The second release stores no marks.
+    public TaskRecord {
+        marks = Objects.requireNonNullElse(marks, Set.of());
+    }
+
+    /// What the state does not show. It has no constants for these, because it is public.
+    enum Mark {
+        /// Later waves do not wait for the task.
+        SKIPPED,
+        /// Its wave may start.
+        APPROVED,
+        /// It counts against `max-failures` until it is retried, also if it is cancelled or rolled back.
+        HAS_FAILED
+    }
 
     /// The part that never changes.
     ///
@@ -113,5 +131,14 @@ public record TaskRecord(
 
     boolean waits() {
         return state.isActive() && !runs();
+    }
+
+    boolean isSkipped() {
+        return marks.contains(Mark.SKIPPED);
+    }
+
+    /// How often it was retried, as long as no rollback has been ordered.
+    int retries() {
+        return position.attempt() - 1;
     }
 }

@@ -43,13 +43,18 @@ final class TaskRunner {
     private volatile Versioned<TaskRecord> stored;
     private volatile String activity = "";
     private volatile String detail = "";
+
+    /// By attempt: while a task holds its locks, no other one changes what it touches.
+    private volatile Map<Integer, List<NewerTask>> newer;
+
     private Map<CheckpointKey, TaskCheckpoints.Saved> lastCheckpoint = Map.of();
 
-    TaskRunner(DriverSession session, PlanRecord plan, Versioned<TaskRecord> stored) {
+    TaskRunner(DriverSession session, PlanRecord plan, Versioned<TaskRecord> stored, List<NewerTask> newer) {
         this.session = session;
         this.planStore = session.context().planStore();
         this.store = session.context().checkpoints();
         this.stored = stored;
+        this.newer = stored.value().runs() ? Map.of(stored.value().position().attempt(), newer) : Map.of();
         // This driver may lack a step or a permission that the one at submission had.
         this.plan = new TenantPlan(
                 session.context().registry(), plan, stored.value().assignment(), problem -> {
@@ -66,7 +71,7 @@ final class TaskRunner {
     }
 
     void progress(String text) {
-        detail = text;
+        detail = Secrets.hideInAddresses(text);
     }
 
     /// Returns the last revision of the task that it has seen.
@@ -154,7 +159,25 @@ final class TaskRunner {
                 work.kind() == Work.Kind.VERIFY
                         ? "the search for conflicts"
                         : "step " + (work.step() + 1) + " (" + step.type() + ")");
+        for (NewerTask each : newerTasks()) {
+            if (work.kind() == Work.Kind.VERIFY || !each.supersedes(step.step(), task(), plan)) {
+                continue;
+            }
+            if (!running.overwrites()) {
+                throw each.conflict("the tenant " + task().tenant());
+            } else if (work.kind() == Work.Kind.RESTORE_STEP) {
+                running.withdrawVersion(each);
+            }
+        }
         running.call(step, method);
+    }
+
+    List<NewerTask> newerTasks() throws InterruptedException {
+        int attempt = task().position().attempt();
+        if (!newer.containsKey(attempt)) {
+            newer = Map.of(attempt, session.newerThan(task()));
+        }
+        return newer.getOrDefault(attempt, List.of());
     }
 
     private TaskInput finishStage(Work work) throws InterruptedException {

@@ -10,11 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The stages of a plan for one tenant: replaces each `${name}` by its setting, and creates the steps and checks.
@@ -23,16 +24,28 @@ final class TenantPlan {
     private static final int DEPTH_MAX = 8;
     private static final int LENGTH_MAX = 1_000_000;
     private static final String HEALTH = "health.";
+    private static final String EXPECT = "expect.";
+
+    /// The text before and after a whole value of YAML, JSON or TOML.
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(?s).*(:\\s|\":|\\s=\\s)");
+
+    private static final Pattern AFTER_VALUE = Pattern.compile("[ \\t]*($|[\\r\\n,}#])");
 
     private final ExtensionRegistry registry;
     private final List<Stage> stages;
     private final Consumer<String> problems;
-    private final Map<String, Object> settings = new HashMap<>();
+    private final Settings settings = new Settings();
+    private final Set<String> numerals;
 
     /// The settings `health.*`, by their keys as typed.
     private final Map<String, Object> health = new TreeMap<>(Comparator.comparing(Options::bare));
 
     private int room;
+
+    /// Whether the options of `set-configuration` are being resolved, and whether its document has lists in brackets.
+    private boolean inEdit;
+
+    private boolean hasBrackets;
 
     record TimedStep(String type, Step step, Duration timeout) {}
 
@@ -41,32 +54,43 @@ final class TenantPlan {
         this.registry = registry;
         this.stages = plan.stages();
         this.problems = problems;
-        Stream.of(plan.settings(), tenant.settings(), Map.of("tenant", tenant.tenant(), "plan", plan.id()))
-                .forEach(source -> source.forEach((key, value) -> {
-                    settings.put(Options.bare(key), value);
-                    if (Options.bare(key).startsWith(HEALTH)) {
-                        health.put(key.substring(key.indexOf('.') + 1), value);
-                    } else if (Options.bare(key).equals("health")) {
-                        health.put("type", value);
-                    }
-                }));
-        Optional.ofNullable(settings.get("version")).ifPresent(version -> health.putIfAbsent("version", version));
+        this.numerals = PlanRules.of(plan).numerals();
+        for (Map<String, ?> source : List.<Map<String, ?>>of(
+                plan.settings(), tenant.settings(), Map.of("tenant", tenant.tenant(), "plan", plan.id()))) {
+            settings.override(source);
+            source.forEach((key, value) -> {
+                if (Options.bare(key).startsWith(HEALTH)) {
+                    health.put(key.substring(key.indexOf('.') + 1), value);
+                } else if (Options.bare(key).equals("health")) {
+                    health.put("type", value);
+                }
+            });
+        }
+        settings.get("version").ifPresent(version -> health.putIfAbsent("version", version));
+    }
+
+    Settings settings() {
+        return settings;
     }
 
     Optional<String> version() {
-        return Optional.of(options("settings", Map.of("version", settings.getOrDefault("version", "")))
+        return Optional.of(options(
+                                "settings",
+                                Map.of("version", settings.get("version").orElse("")))
                         .text("version", ""))
                 .filter(text -> !text.isEmpty())
                 .map(text -> Texts.cut(text, 100));
     }
 
     TimedStep step(int stage, int index, String key, long token) {
-        settings.put("step.key", key);
-        settings.put("step.token", token);
+        settings.override(Map.of("step.key", key, "step.token", token));
         String path = path(stage) + ".steps[" + index + "]";
         Map<String, Object> given = stages.get(stage).steps().get(index);
         Options options = options(path, given);
         String type = options.text("type", "");
+        if (Options.bare(type).equals(Options.bare(SetConfiguration.TYPE))) {
+            options = editOptions(path, given, options);
+        }
         if (Options.bare(type).equals(Options.bare(HealthPoll.STEP))) {
             Map<String, Object> own = new HashMap<>(given);
             own.keySet().removeIf(each -> Options.bare(each).equals("type"));
@@ -78,10 +102,25 @@ final class TenantPlan {
                     registry.createStep(type, healthOptions(path, own)),
                     Duration.ofDays(30)); // its tries limit it
         }
-        Duration usual = options("settings", Map.of("step.timeout", settings.getOrDefault("step.timeout", "10m")))
+        Duration usual = options(
+                        "settings",
+                        Map.of("step.timeout", settings.get("step.timeout").orElse("10m")))
                 .duration("step.timeout", Duration.ofMinutes(10));
         Duration timeout = options.duration("timeout", usual);
         return new TimedStep(type, registry.createStep(type, options), timeout);
+    }
+
+    /// Resolves the options again, now that it is known that their values go into a document.
+    private Options editOptions(String path, Map<String, Object> given, Options plain) {
+        inEdit = true;
+        hasBrackets = !plain.text("format", plain.text("target", "")).matches("(?is).*(properties|\\.ini)");
+        try {
+            Options options = options(path, given);
+            var unusedButKnown = options.value("type");
+            return options;
+        } finally {
+            inEdit = false;
+        }
     }
 
     Optional<HealthPoll> health(int stage) {
@@ -95,7 +134,15 @@ final class TenantPlan {
 
     private Options healthOptions(String path, Map<String, Object> own) {
         Map<String, Object> all = new TreeMap<>(Comparator.comparing(Options::bare));
-        all.putAll(health);
+        Map<String, Object> expected = new LinkedHashMap<>();
+        health.forEach((key, value) -> {
+            if (Options.bare(key).startsWith(EXPECT)) { // settings are flat
+                expected.put(key.substring(key.indexOf('.') + 1), value);
+                all.put("expect", expected);
+            } else {
+                all.put(key, value);
+            }
+        });
         all.putAll(own);
         return options(path, all);
     }
@@ -120,7 +167,7 @@ final class TenantPlan {
         } else if (value instanceof List<?> list) {
             return list.stream().map(each -> resolve(path, each, depth)).toList();
         } else if (!value.toString().contains("${")) {
-            return value;
+            return inEdit && value instanceof String text && numerals.contains(text) ? new Literal(text) : value;
         }
         Matcher reference = REFERENCE.matcher(value.toString());
         if (reference.matches() && reference.group(1).isEmpty()) {
@@ -128,12 +175,29 @@ final class TenantPlan {
         }
         return reference.replaceAll(found -> Matcher.quoteReplacement(
                 found.group(1).isEmpty()
-                        ? setting(path, found.group(2), depth).toString()
+                        ? inText(path, value.toString(), found, setting(path, found.group(2), depth))
                         : found.group().substring(1)));
     }
 
+    /// A list is joined with commas, unless it is a whole value in a document that writes lists in brackets.
+    private String inText(String path, String text, MatchResult reference, Object value) {
+        return inEdit
+                        && hasBrackets
+                        && Options.bare(path).endsWith(".content")
+                        && BEFORE_VALUE
+                                .matcher(text)
+                                .region(Math.max(0, reference.start() - 3), reference.start())
+                                .matches()
+                        && AFTER_VALUE
+                                .matcher(text)
+                                .region(reference.end(), text.length())
+                                .lookingAt()
+                ? value.toString()
+                : Texts.joined(value);
+    }
+
     private Object setting(String path, String name, int depth) {
-        @Nullable Object value = settings.get(Options.bare(name));
+        @Nullable Object value = settings.get(name).orElse(null);
         if (value == null) {
             problems.accept(path + " uses ${" + name + "}, which is not set; add it to 'settings', or write $${" + name
                     + "} to keep the text");

@@ -16,6 +16,8 @@ import java.nio.file.FileSystemException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Converts values, bytes and failures to the texts that rollouts store.
@@ -67,7 +69,16 @@ public final class Texts {
         String message = failure instanceof FileSystemException file
                 ? file.getFile() + ": " + FileTrouble.of(file)
                 : failure.getMessage();
-        return cut(message == null || failure instanceof Error ? failure.toString() : message, FAILURE_LENGTH_MAX);
+        return cut(
+                Secrets.hideInAddresses(message == null || failure instanceof Error ? failure.toString() : message),
+                FAILURE_LENGTH_MAX);
+    }
+
+    /// A value within a text. The elements of a list are joined with commas.
+    static String joined(Object value) {
+        return value instanceof List<?> list
+                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : value.toString();
     }
 
     public static String cut(String text, int length) {

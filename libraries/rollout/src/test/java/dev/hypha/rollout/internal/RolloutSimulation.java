@@ -144,7 +144,7 @@ final class RolloutSimulation {
 
     private void order(TaskRecord task, Verb verb) {
         tried.add(task.state() + " " + verb);
-        TaskInput.Order order = new TaskInput.Order(verb, random.nextBoolean(), random.nextBoolean());
+        TaskInput.Order order = new TaskInput.Order(verb, random.nextBoolean(), random.nextBoolean(), "ada");
         if (TaskGuards.refusal(task, verb).isPresent()) {
             assertTrue(assertThrows(RolloutException.class, () -> TaskMachine.on(task, order, Instant.EPOCH))
                     .getMessage()
@@ -159,11 +159,11 @@ final class RolloutSimulation {
     /// The steps have had their effect, but their results are lost.
     private void killDriver() {
         token++;
-        List<Schedule.Admission> before = schedule.admissions(100);
+        List<Schedule.Admission> before = schedule.admissions(100, Instant.EPOCH);
         schedule = new Schedule();
         plans.values().forEach(schedule::addPlan);
         tasks.values().forEach(schedule::put);
-        assertEquals(Set.copyOf(before), Set.copyOf(schedule.admissions(100)));
+        assertEquals(Set.copyOf(before), Set.copyOf(schedule.admissions(100, Instant.EPOCH)));
         for (TaskRecord task : all(TaskRecord::runs)) {
             perform(task, TaskMachine.due(task).orElseThrow());
             TaskRecord next = apply(task, new TaskInput.Adopt("node", token));
@@ -175,7 +175,7 @@ final class RolloutSimulation {
     }
 
     private boolean advance(boolean faults) {
-        for (Schedule.Admission each : schedule.admissions(100)) {
+        for (Schedule.Admission each : schedule.admissions(100, Instant.EPOCH)) {
             checkMayStart(each.task().value(), each.slot());
             apply(each.task().value(), new TaskInput.Admit(new TaskRecord.Tenure(each.slot(), "node", token)));
         }
@@ -220,7 +220,7 @@ final class RolloutSimulation {
             assertFalse(
                     sibling
                             && (task.state() == RolloutState.QUEUED
-                                    ? later < 0 && other.state() != RolloutState.COMPLETED
+                                    ? later < 0 && other.state() != RolloutState.COMPLETED && !other.isSkipped()
                                     : later > 0 && other.runs()),
                     "waves are out of order");
             if (other.waits()
@@ -228,7 +228,7 @@ final class RolloutSimulation {
                     && plans.get(other.plan()).value().queue().equals(slot.queue())) {
                 assertNotEquals(
                         "waits for a driver",
-                        schedule.explain(schedule.plan(other.plan()).orElseThrow(), other),
+                        schedule.explain(schedule.plan(other.plan()).orElseThrow(), other, Instant.EPOCH),
                         "a task is passed without a reason");
             }
         }

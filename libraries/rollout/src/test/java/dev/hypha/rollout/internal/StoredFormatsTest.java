@@ -1,0 +1,56 @@
+package dev.hypha.rollout.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.rollout.PlanEvent;
+import dev.hypha.rollout.RolloutState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// The first format of what plans store since the second release. Never change these texts.
+class StoredFormatsTest {
+
+    @Test
+    void rulesAreRead() {
+        assertEquals(
+                new PlanRules(
+                        1,
+                        Optional.of(2),
+                        Optional.empty(),
+                        Map.of(3, new PlanRules.Gate(Duration.ofMinutes(10), true)),
+                        Set.of("1e-3"),
+                        List.of("a doubt")),
+                Texts.read("""
+                        {"format": 1, "maxFailures": 2, "maxRetries": null, "numerals": ["1e-3"],
+                         "gates": {"3": {"delay": "PT10M", "approval": true}}, "warnings": ["a doubt"]}
+                        """, PlanRules.class));
+    }
+
+    @Test
+    void marksOfATaskAreRead() {
+        assertEquals(
+                Set.of(TaskRecord.Mark.values()),
+                Texts.read("{\"marks\": [\"SKIPPED\", \"APPROVED\", \"HAS_FAILED\"]}", TaskRecord.class)
+                        .marks());
+    }
+
+    @Test
+    void eventsOfPlansAreRead() {
+        assertEquals(
+                new PlanEventWriter.Phase(1, RolloutState.FAILED, true, 2),
+                Texts.read("""
+                        {"format": 1, "state": "FAILED", "started": true, "sequence": 2}
+                        """, PlanEventWriter.Phase.class));
+        assertEquals(
+                new PlanEvent("p-1", 2, 0, Instant.EPOCH, PlanEvent.Kind.PLAN_FAILED, Map.of("tasks", "1 failed")),
+                Texts.read("""
+                        {"plan": "p-1", "sequence": 2, "position": 0, "at": "1970-01-01T00:00:00Z",
+                         "kind": "PLAN_FAILED", "details": {"tasks": "1 failed"}}
+                        """, PlanEvent.class));
+    }
+}
