@@ -342,7 +342,7 @@ Commands:
               this command is interrupted.
   ls, list  Lists the plans, the latest first.
   status    Shows each tenant's stage, and what it does or waits for.
-  events    Prints the events of a plan, one on each line.
+  events    Prints the events of a plan's tasks, one on each line.
   pause     Pauses the tasks after their current stage.
   resume    Continues the paused tasks.
   cancel    Ends the tasks after their current stage, and keeps their changes.
@@ -350,6 +350,9 @@ Commands:
   retry     Runs the failed tasks again, from the stage that failed.
   rollback  Restores the previous configuration, beginning with the last wave
               and stage.
+  skip      Lets the plan go on without some tenants. Their tasks end, and keep
+              their changes.
+  approve   Starts the wave that waits for an approval.
   forget    Deletes a plan that has stopped, with its snapshots. It can no
               longer be rolled back.
 

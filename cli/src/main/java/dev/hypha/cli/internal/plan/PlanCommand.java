@@ -137,7 +137,14 @@ abstract class PlanCommand extends CoordinationCommand {
                 out().println("Continue with 'hypha plan retry " + status.plan().id()
                         + "', or take it back with 'hypha plan rollback "
                         + status.plan().id() + "'.");
+                out().println("To go on without a tenant: 'hypha plan skip "
+                        + status.plan().id() + " --tenant NAME'.");
             }
+            status.tasks().stream()
+                    .filter(task -> task.orders().contains("approve"))
+                    .findFirst()
+                    .ifPresent(task -> out().println("Start wave " + task.wave() + " with 'hypha plan approve "
+                            + status.plan().id() + "'."));
         });
     }
 }

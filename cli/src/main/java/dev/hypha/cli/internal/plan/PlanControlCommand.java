@@ -13,10 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         footer = {"", "Exit code 0: done; 1: refused, a task has failed, or no node could be reached; 2: wrong usage."})
 abstract class PlanControlCommand extends PlanCommand.SinglePlan {
-    private static final String OVERWRITE = "Replace configuration even if somebody else has changed it.";
-
-    @Option(names = "--tenant", paramLabel = "NAME", split = ",", description = "Only these tenants; repeat for more.")
-    private List<String> tenants = List.of();
+    private static final String OVERWRITE =
+            "Replace configuration even if somebody else or a newer plan has changed it.";
 
     @Option(names = "--detach", description = "Do not wait.")
     private boolean detach;
@@ -27,8 +25,33 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
 
     abstract List<String> give(Rollout rollout) throws InterruptedException;
 
+    /// The tenants that get the order; none for all.
+    List<String> tenants() {
+        return List.of();
+    }
+
+    /// An order that can be limited to some tenants.
+    abstract static class ForTenants extends PlanControlCommand {
+        @Option(
+                names = "--tenant",
+                paramLabel = "NAME",
+                split = ",",
+                description = "Only these tenants; repeat for more.")
+        private List<String> tenants = List.of();
+
+        ForTenants(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        final List<String> tenants() {
+            return tenants;
+        }
+    }
+
     @Override
     final int run(Rollout rollout) throws InterruptedException {
+        List<String> tenants = tenants();
         long before = detach ? 0 : position(rollout);
         List<String> accepted = give(rollout.only(tenants.toArray(String[]::new)));
         if (detach) {
@@ -45,7 +68,7 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
     }
 
     @Command(name = "pause", description = "Pauses the tasks after their current stage.")
-    static final class Pause extends PlanControlCommand {
+    static final class Pause extends ForTenants {
         Pause(Surroundings surroundings) {
             super(surroundings);
         }
@@ -57,7 +80,7 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
     }
 
     @Command(name = "resume", description = "Continues the paused tasks.")
-    static final class Resume extends PlanControlCommand {
+    static final class Resume extends ForTenants {
         Resume(Surroundings surroundings) {
             super(surroundings);
         }
@@ -71,7 +94,7 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
     @Command(
             name = "cancel",
             description = "Ends the tasks after their current stage, and keeps their changes. Needs no living driver.")
-    static final class Cancel extends PlanControlCommand {
+    static final class Cancel extends ForTenants {
         Cancel(Surroundings surroundings) {
             super(surroundings);
         }
@@ -83,7 +106,7 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
     }
 
     @Command(name = "retry", description = "Runs the failed tasks again, from the stage that failed.")
-    static final class RetryFailed extends PlanControlCommand {
+    static final class RetryFailed extends ForTenants {
         @Option(names = "--afresh", description = "Begin with the first stage.")
         private boolean afresh;
 
@@ -103,7 +126,7 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
     @Command(
             name = "rollback",
             description = "Restores the previous configuration, beginning with the last wave and stage.")
-    static final class RollBack extends PlanControlCommand {
+    static final class RollBack extends ForTenants {
         @Option(names = "--overwrite", description = OVERWRITE)
         private boolean overwrite;
 
@@ -114,6 +137,40 @@ abstract class PlanControlCommand extends PlanCommand.SinglePlan {
         @Override
         List<String> give(Rollout rollout) throws InterruptedException {
             return (overwrite ? rollout.overwriting() : rollout).rollBack();
+        }
+    }
+
+    @Command(
+            name = "skip",
+            description = "Lets the plan go on without some tenants. Their tasks end, and keep their changes.")
+    static final class Skip extends PlanControlCommand {
+        @Option(
+                names = "--tenant",
+                paramLabel = "NAME",
+                split = ",",
+                required = true,
+                description = "The tenants; repeat for more.")
+        private List<String> skipped = List.of();
+
+        Skip(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        List<String> give(Rollout rollout) throws InterruptedException {
+            return rollout.only(skipped.toArray(String[]::new)).skip();
+        }
+    }
+
+    @Command(name = "approve", description = "Starts the wave that waits for an approval.")
+    static final class Approve extends PlanControlCommand {
+        Approve(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        List<String> give(Rollout rollout) throws InterruptedException {
+            return rollout.approve();
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.hypha.cli.internal.support.Help;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
+import dev.hypha.rollout.PlanEvent;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.Rollout;
 import dev.hypha.rollout.RolloutEvent;
@@ -51,6 +52,8 @@ public final class PlanGroup implements CommandGroup {
                 .add("cancel", _ -> new PlanControlCommand.Cancel(surroundings))
                 .add("retry", _ -> new PlanControlCommand.RetryFailed(surroundings))
                 .add("rollback", _ -> new PlanControlCommand.RollBack(surroundings))
+                .add("skip", _ -> new PlanControlCommand.Skip(surroundings))
+                .add("approve", _ -> new PlanControlCommand.Approve(surroundings))
                 .add("forget", _ -> new Forget(surroundings))
                 .below(new CommandLine(new Plans()));
     }
@@ -106,7 +109,7 @@ public final class PlanGroup implements CommandGroup {
         }
     }
 
-    @Command(name = "events", description = "Prints the events of a plan, one on each line.")
+    @Command(name = "events", description = "Prints the events of a plan's tasks, one on each line.")
     private static final class Events extends PlanCommand.SinglePlan {
         @Option(names = "--after", paramLabel = "POSITION", description = "Only the events after this position.")
         private long after;
@@ -116,19 +119,35 @@ public final class PlanGroup implements CommandGroup {
                 description = "Also print new events, until Ctrl-C.")
         private boolean follows;
 
+        @Option(
+                names = "--whole-plan",
+                description = "The events of the plan itself instead: started, paused, completed and so on.")
+        private boolean wholePlan;
+
         Events(Surroundings surroundings) {
             super(surroundings);
         }
 
         @Override
         int run(Rollout rollout) throws InterruptedException {
-            Function<RolloutEvent, String> line = event ->
-                    isJson() ? RecordJson.of(event).toString() : DisplayText.line(event.at() + " " + event.text());
+            if (wholePlan) {
+                Function<PlanEvent, String> line = event -> line(event, event.at() + " " + event.text());
+                if (follows) {
+                    return follow(Long.MAX_VALUE, listener -> rollout.watchPlanEvents(after, listener), line);
+                }
+                rollout.planEvents(after).stream().map(line).forEach(out()::println);
+                return OK;
+            }
+            Function<RolloutEvent, String> line = event -> line(event, event.at() + " " + event.text());
             if (follows) {
                 return follow(Long.MAX_VALUE, listener -> rollout.watch(after, listener), line);
             }
             rollout.events(after).stream().map(line).forEach(out()::println);
             return OK;
+        }
+
+        private String line(Record event, String text) {
+            return isJson() ? RecordJson.of(event).toString() : DisplayText.line(text);
         }
     }
 

@@ -1,10 +1,13 @@
 package dev.hypha.cli.internal.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.rollout.Plan;
+import dev.hypha.rollout.PlanCheck;
 import dev.hypha.rollout.PlanPreview;
 import dev.hypha.rollout.Rollout;
 import dev.hypha.rollout.RolloutDriver;
@@ -36,6 +39,9 @@ final class PlanSubmitCommand extends PlanCommand {
                     "Print stages, locks and what would change. Without --peer, this process reads the targets itself, and knows only the built-in steps.")
     private boolean dryRun;
 
+    @Option(names = "--show-secrets", description = "With --dry-run: do not hide passwords, tokens and keys.")
+    private boolean showsSecrets;
+
     @Option(names = "--detach", description = "Do not wait.")
     private boolean detach;
 
@@ -51,7 +57,9 @@ final class PlanSubmitCommand extends PlanCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!dryRun || hasPeers()) {
+        if (showsSecrets && !dryRun) {
+            throw wrong("--show-secrets needs --dry-run");
+        } else if (!dryRun || hasPeers()) {
             return super.call();
         }
         DefaultLog.quiet();
@@ -65,11 +73,16 @@ final class PlanSubmitCommand extends PlanCommand {
     int run(Rollouts rollouts) throws InterruptedException {
         Plan plan = Plan.read(file);
         if (dryRun) {
-            PlanPreview preview = rollouts.preview(plan);
-            print(preview, () -> describe(preview));
+            PlanCheck check = showsSecrets ? rollouts.checkShowingSecrets(plan) : rollouts.check(plan);
+            ObjectNode json = (ObjectNode) RecordJson.of(check.preview());
+            json.set("rules", RecordJson.of(check.rules()));
+            json.set("warnings", RecordJson.of(check.warnings()));
+            print(json, () -> describe(check.preview(), check.rules()));
+            warn(check.warnings());
             return OK;
         }
         Rollout rollout = key.isPresent() ? rollouts.submit(plan, key.get()) : rollouts.submit(plan);
+        warn(rollout.warnings());
         if (detach) {
             print(rollout.status());
             return OK;
@@ -78,9 +91,14 @@ final class PlanSubmitCommand extends PlanCommand {
         return follow(rollout, 0, List.of()).plan().state() == RolloutState.COMPLETED ? OK : NOT_WELL;
     }
 
-    private void describe(PlanPreview plan) {
+    private void warn(List<String> warnings) {
+        warnings.forEach(each -> err().println(DisplayText.line("warning: HYP-ROLL-008 " + each)));
+    }
+
+    private void describe(PlanPreview plan, List<String> rules) {
         say(plan.name() + ": up to " + plan.maxConcurrency() + " at once"
                 + (plan.locks().isEmpty() ? "" : "; the whole plan locks " + String.join(", ", plan.locks())));
+        rules.forEach(this::say);
         for (PlanPreview.TaskPreview task : plan.tasks()) {
             say("");
             say(task.tenant() + ", in wave " + task.wave() + ", locks " + String.join(", ", task.locks()));

@@ -43,6 +43,7 @@ class PlanCommandTest {
                 tenants: [acme, {name: globex, wave: 2}, {name: initech, wave: 3}]
                 """.formatted(folder));
         assertTrue(plan(0, "submit @plan.yaml --dry-run").contains("      - 1\n      + 2\n"));
+        assertTrue(err.toString().contains("warning: HYP-ROLL-008 stages[resize].steps[0]: the folder"), err::toString);
         Path config = Files.writeString(folder.resolve("node.yaml"), """
                 listen: tcp://127.0.0.1:0
                 coordination: {algorithm: single}
@@ -87,6 +88,33 @@ class PlanCommandTest {
                             .asText());
             plan(0, "forget pool");
             plan(1, "status pool");
+            skipAndApprove();
         }
+    }
+
+    private void skipAndApprove() throws Exception {
+        Files.writeString(folder.resolve("gated.yaml"), """
+                name: gated
+                settings: {health: none}
+                stages:
+                  - name: rotate
+                    steps: [{type: set-configuration, target: "%s/${tenant}/app.properties", set: {password: made-up}}]
+                tenants: [initech, {name: acme, wave: 2}]
+                waves: [{wave: 2, approval: true}]
+                """.formatted(folder));
+        String dryRun = plan(0, "submit @gated.yaml --dry-run");
+        assertTrue(dryRun.contains("wave 2 waits for an approval") && !dryRun.contains("made-up"), dryRun);
+        assertTrue(plan(0, "submit @gated.yaml --dry-run --show-secrets").contains("made-up"));
+        plan(1, "submit @gated.yaml");
+        assertEquals(
+                1, err.toString().split("warning: HYP-ROLL-008 [^\n]*the folder of", -1).length - 1, err::toString);
+        plan(2, "skip gated");
+        assertTrue(plan(0, "skip gated --tenant initech").contains("Start wave 2 with 'hypha plan approve gated-"));
+        assertEquals(
+                1,
+                RecordJson.typed(plan(0, "approve gated -o json"))
+                        .at("/plan/tasks/completed")
+                        .asInt());
+        assertTrue(plan(0, "events gated --whole-plan").contains("#3 plan paused: tasks=1 queued, 1 skipped"));
     }
 }
