@@ -52,17 +52,22 @@ const scenarios = {
     await see("No plans yet");
     const file = page.getByLabel("Plan, in YAML");
     await file.fill((await file.inputValue()).replace("    health: none\n", "").replace("pool: 20", "pool: <i>20</i>, health: none")
-      .replace("pool: 50}}", "pool: 50, health: {type: http, instances: []}}}, {name: initech, wave: 3}"));
+      .replace("pool: 50}}", "pool: 50, health: {type: http, instances: []}}}, {name: initech, wave: 3}") + "waves: [{wave: 3, approval: true}]");
     await press("Check");
     await page.getByRole("cell", { name: "<i>20</i>" }).first().waitFor();
+    await see("wave 3 waits for an approval");
     await inspect(page, "plan-check");
     await press("Start");
     await see("waits for wave 2 (globex: failed)");
     await inspect(page, "plan-failed");
     await page.setViewportSize({ width: 375, height: 800 });
     await inspect(page, "plan-phone");
+    await press("Skip globex");
+    await see("waits for the approval of wave 3");
+    await press("Approve the wave");
+    await see("plan completed");
     await press("Roll back");
-    await see("2 rolled back");
+    await see("2 rolled back, 1 skipped");
   },
 
   async stream(job) {

@@ -250,12 +250,23 @@ class RestTest {
                 settings: {version: 2, health.instances: []}
                 stages: [{name: set, steps: [{type: set-configuration, target: "${folder}/${tenant}.json", set: {on: true}}]}]
                 tenants: [{name: good, settings: {health: none}}, {name: bad, wave: 2}, {name: late, wave: 3}]
+                waves: [{wave: 3, approval: true}]
                 """;
         assertEquals(
                 "true",
                 curl.post("/plan-check", "--data-binary", file)
                         .at("/tasks/0/stages/0/changes/0/after")
                         .asText());
+        String secret = file.replace("on: true", "password: made-up");
+        assertEquals(
+                List.of(false, true),
+                List.of(
+                        curl.post("/plan-check", "--data-binary", secret)
+                                .toString()
+                                .contains("made-up"),
+                        curl.post("/plan-check?show=secrets", "--data-binary", secret)
+                                .toString()
+                                .contains("made-up")));
         assertTrue(curl.expect(400, "POST", "/plans", "--data-binary", file.replace("${folder}", "/elsewhere"))
                 .toString()
                 .contains("rollout.allow"));
@@ -275,6 +286,12 @@ class RestTest {
         assertEquals(
                 "task_retried",
                 curl.get(plan + "/events?after=" + before).at("/events/0/kind").asText());
+        curl.await(plan, it -> it.at("/plan/state").asText().equals("failed"));
+        curl.expect(409, "POST", plan + "/approve");
+        curl.post(plan + "/skip", "-d", "{\"tenants\": [\"bad\"]}");
+        curl.await(plan + "/plan-events", it -> it.toString().contains("awaitsApproval"));
+        curl.post(plan + "/pause");
+        assertEquals("[\"late\"]", curl.post(plan + "/approve").get("tenants").toString());
         curl.post(plan + "/cancel", "-d", "{\"tenants\": [\"late\"]}");
         curl.post(plan + "/rollback");
         curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));

@@ -8,6 +8,8 @@ import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.rollout.Plan;
+import dev.hypha.rollout.PlanCheck;
+import dev.hypha.rollout.PlanEvent;
 import dev.hypha.rollout.PlanPreview;
 import dev.hypha.rollout.PlanStatus;
 import dev.hypha.rollout.PlanSummary;
@@ -18,9 +20,11 @@ import dev.hypha.rollout.RolloutException;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.security.Permission;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -35,9 +39,36 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     private static final QueryParameter<Long> AFTER = QueryParameter.number(
             "after", "The position of the last known event; -1 for the latest events.", -1, (1L << 53) - 1, 0);
 
+    private static final QueryParameter<List<Shown>> SHOW =
+            QueryParameter.choices("show", "What is otherwise hidden.", Shown.class);
+
+    enum Shown {
+        SECRETS
+    }
+
     record PlanList(List<PlanSummary> plans, int total) {}
 
     record PlanEvents(List<RolloutEvent> events, long next) {}
+
+    record WholePlanEvents(List<PlanEvent> events, long next) {}
+
+    /// The fields of a [PlanPreview], and those that a [PlanCheck] adds.
+    record CheckedPlan(
+            String name,
+            int maxConcurrency,
+            List<String> locks,
+            List<PlanPreview.TaskPreview> tasks,
+            List<String> rules,
+            List<String> warnings) {}
+
+    /// The fields of a [PlanSummary], and the warnings.
+    record SubmittedPlan(
+            String id,
+            String name,
+            Instant submitted,
+            RolloutState state,
+            Map<String, Integer> tasks,
+            List<String> warnings) {}
 
     record PlanOrder(Optional<List<String>> tenants, Optional<Boolean> afresh, Optional<Boolean> overwrite) {}
 
@@ -57,17 +88,21 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                         .needs(Permission.CALL, WRITE)
                         .body(String.class)
                         .keyed()
-                        .answers(PlanSummary.class, translated(this::submit)),
+                        .answers(SubmittedPlan.class, translated(this::submit)),
                 Route.post("/plan-check", "Checks a plan, and returns what it would change.")
                         .needs(Permission.CALL, CHECK)
                         .body(String.class)
-                        .answers(PlanPreview.class, translated(request -> rollouts.preview(new Plan(request.text())))),
+                        .query(SHOW)
+                        .answers(CheckedPlan.class, translated(this::check)),
                 Route.get("/plans/{id}", "Returns the tasks of a plan with their stages.")
                         .query(TENANT, QueryParameter.LIMIT)
                         .answers(PlanStatus.class, translated(this::status)),
-                Route.get("/plans/{id}/events", "Returns the events of a plan.")
+                Route.get("/plans/{id}/events", "Returns the events of a plan's tasks.")
                         .query(AFTER, QueryParameter.LIMIT)
                         .answers(PlanEvents.class, translated(this::eventsOf)),
+                Route.get("/plans/{id}/plan-events", "Returns the events of a plan as a whole.")
+                        .query(AFTER, QueryParameter.LIMIT)
+                        .answers(WholePlanEvents.class, translated(this::planEventsOf)),
                 order("pause", "Pauses tasks after their current stage.", (rollout, _) -> rollout.pause()),
                 order("resume", "Continues paused tasks.", (rollout, _) -> rollout.resume()),
                 order("cancel", "Ends tasks, and keeps their changes.", (rollout, _) -> rollout.cancel()),
@@ -77,6 +112,8 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                         (rollout, order) ->
                                 rollout.retry(order.afresh().orElse(false) ? Retry.AFRESH : Retry.FROM_CHECKPOINT)),
                 order("rollback", "Restores the previous configuration.", (rollout, _) -> rollout.rollBack()),
+                order("skip", "Lets the plan go on without the named tenants.", (rollout, _) -> rollout.skip()),
+                order("approve", "Starts the wave that waits for an approval.", (rollout, _) -> rollout.approve()),
                 Route.post("/plans/{id}/forget", "Deletes a plan that has stopped, with its snapshots.")
                         .needs(Permission.CALL, WRITE)
                         .answers(PlanSummary.class, translated(this::forget)));
@@ -88,12 +125,20 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                 all.stream().limit(request.get(QueryParameter.LIMIT)).toList(), all.size());
     }
 
-    private PlanSummary submit(ApiRequest request) throws InterruptedException {
+    private CheckedPlan check(ApiRequest request) throws InterruptedException {
+        Plan plan = new Plan(request.text());
+        PlanCheck check = request.get(SHOW).isEmpty() ? rollouts.check(plan) : rollouts.checkShowingSecrets(plan);
+        PlanPreview it = check.preview();
+        return new CheckedPlan(it.name(), it.maxConcurrency(), it.locks(), it.tasks(), check.rules(), check.warnings());
+    }
+
+    private SubmittedPlan submit(ApiRequest request) throws InterruptedException {
         Rollout rollout = rollouts.submit(
                 new Plan(request.text()),
                 request.idempotencyKey().orElseGet(() -> UUID.randomUUID().toString()));
         record(request, rollout, "submitted");
-        return rollout.status().plan();
+        PlanSummary it = rollout.status().plan();
+        return new SubmittedPlan(it.id(), it.name(), it.submitted(), it.state(), it.tasks(), rollout.warnings());
     }
 
     /// If the limit leaves tasks out, it keeps those that run or need an order.
@@ -118,15 +163,30 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
     }
 
     private PlanEvents eventsOf(ApiRequest request) throws InterruptedException {
-        long after = request.get(AFTER);
+        List<RolloutEvent> some =
+                page(request, rollouts.find(request.path("id")).events(request.get(AFTER)));
+        return new PlanEvents(
+                some,
+                some.isEmpty()
+                        ? Math.max(0, request.get(AFTER))
+                        : some.getLast().position());
+    }
+
+    private WholePlanEvents planEventsOf(ApiRequest request) throws InterruptedException {
+        List<PlanEvent> some = page(request, rollouts.find(request.path("id")).planEvents(request.get(AFTER)));
+        return new WholePlanEvents(
+                some,
+                some.isEmpty()
+                        ? Math.max(0, request.get(AFTER))
+                        : some.getLast().position());
+    }
+
+    private static <E> List<E> page(ApiRequest request, List<E> all) {
         long limit = request.get(QueryParameter.LIMIT);
-        List<RolloutEvent> all = rollouts.find(request.path("id")).events(after);
-        List<RolloutEvent> some = all.stream()
-                .skip(after < 0 ? Math.max(0, all.size() - limit) : 0)
+        return all.stream()
+                .skip(request.get(AFTER) < 0 ? Math.max(0, all.size() - limit) : 0)
                 .limit(limit)
                 .toList();
-        return new PlanEvents(
-                some, some.isEmpty() ? Math.max(0, after) : some.getLast().position());
     }
 
     private Route order(String verb, String summary, Giving giving) {
@@ -140,13 +200,15 @@ record PlanRoutes(Rollouts rollouts, ConsolePart.Events events) {
                                 "tenants is empty; name some, or leave it out to mean all");
                     }
                     Rollout rollout = rollouts.find(request.path("id"))
+                            .by(request.user().identity().toString())
                             .only(order.tenants().orElse(List.of()).toArray(String[]::new));
                     List<String> accepted =
                             giving.give(order.overwrite().orElse(false) ? rollout.overwriting() : rollout, order);
                     record(
                             request,
                             rollout,
-                            "ordered the " + verb + " of " + Finding.text(accepted.size(), "task") + " in");
+                            "ordered the " + verb.replace("approve", "approval") + " of "
+                                    + Finding.text(accepted.size(), "task") + " in");
                     return new OrderAccepted(accepted);
                 }));
     }

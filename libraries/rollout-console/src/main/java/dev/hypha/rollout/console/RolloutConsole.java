@@ -57,7 +57,7 @@ public final class RolloutConsole implements ConsolePart.Provider {
 
         private static Optional<Finding> finding(PlanSummary plan) {
             return Stream.of(RolloutState.ROLLBACK_FAILED, RolloutState.FAILED, RolloutState.PAUSED)
-                    .filter(state -> plan.tasks().containsKey(state.text()))
+                    .filter(state -> plan.tasks().containsKey(state.text()) || plan.state() == state)
                     .findFirst()
                     .map(state -> new Finding(
                             state == RolloutState.PAUSED ? Finding.Severity.UNUSUAL : Finding.Severity.FAILING,

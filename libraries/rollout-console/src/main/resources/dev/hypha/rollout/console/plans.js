@@ -16,8 +16,10 @@ const TONES = { completed: "good", running: "good", failed: "bad", rollback_fail
 const BUTTONS = [
   { verb: "pause", text: "Pause" },
   { verb: "resume", text: "Resume" },
+  { verb: "approve", text: "Approve the wave", onlyFor: "plan" },
   { verb: "retry", text: "Retry" },
   { verb: "retry", text: "Retry afresh", body: { afresh: true } },
+  { verb: "skip", text: "Skip", danger: true, onlyFor: "tenant" },
   { verb: "cancel", text: "Cancel", danger: true },
   { verb: "rollback", text: "Roll back", danger: true },
 ];
@@ -58,6 +60,8 @@ function Submit() {
       </label>
     <//>
     ${checked && html`
+      ${checked.preview.warnings.map((text) => html`<p><${Badge} state="warning" tone="warn" /> ${text}</p>`)}
+      ${checked.preview.rules.length > 0 && html`<ul>${checked.preview.rules.map((text) => html`<li>${text}</li>`)}</ul>`}
       <${Table} label="Changes" columns=${["Tenant", "Stage", "Changes", "Before", "After"]} rows=${rows.slice(0, 200)} cells=${(row) => row} />
       ${rows.length > 200 && html`<p class="muted">and ${count(rows.length - 200)} more</p>`}
       <${Action} run=${async () => go(`plans/${(await post("plans", checked.file)).id}`)}>Start<//>`}
@@ -66,7 +70,9 @@ function Submit() {
 
 function Plan({ url }) {
   const status = useApi(url);
-  const events = useApi(`${url}/events`, { after: -1, limit: 50 }).data?.events ?? [];
+  const ofTasks = useApi(`${url}/events`, { after: -1, limit: 50 }).data?.events ?? [];
+  const ofPlan = useApi(`${url}/plan-events`, { after: -1, limit: 50 }).data?.events ?? [];
+  const events = [...ofTasks, ...ofPlan].sort((a, b) => a.position - b.position).slice(-50);
   return html`
     <h1>${status.data?.plan.name ?? "Plan"} ${status.data && html`<${State} of=${status.data.plan.state} />`}</h1>
     <${Loaded} from=${status}>${({ plan, tasks, heartbeat }) => html`
@@ -97,15 +103,16 @@ function Plan({ url }) {
       <section>
         <h2>Latest events</h2>
         <${Table} label="Events" rows=${events.toReversed()} id=${(it) => it.position} columns=${["Time", "Tenant", "Event", "Details"]}
-          cells=${(it) => [clock(it.at), it.tenant, words(it.kind), Object.entries(it.details).reverse().map((pair) => pair.join(": ")).join("; ")]} />
+          cells=${(it) => [clock(it.at), it.tenant ?? "all", words(it.kind), Object.entries(it.details).reverse().map((pair) => pair.join(": ")).join("; ")]} />
       </section>`}
     <//>`;
 }
 
 function Buttons({ url, orders, tenant, conflict }) {
+  const scope = tenant ? "tenant" : "plan";
   const overwriting = BUTTONS.filter(({ verb, body }) => conflict && !body && ["retry", "rollback"].includes(verb))
     .map(({ verb, text }) => ({ verb, text: `${text} and overwrite`, body: { overwrite: true }, danger: true }));
-  return html`<div class="row">${[...BUTTONS, ...overwriting].filter(({ verb }) => orders.includes(verb)).map(({ verb, text, body, danger }) => html`
+  return html`<div class="row">${[...BUTTONS, ...overwriting].filter(({ verb, onlyFor = scope }) => orders.includes(verb) && onlyFor === scope).map(({ verb, text, body, danger }) => html`
     <${Action} key=${text} danger=${danger} label=${tenant && `${text} ${tenant}`} confirm=${danger && `${text} ${tenant ?? "all tenants"}?`}
       run=${() => post(`${url}/${verb}`, { ...body, tenants: tenant && [tenant] })}>${text}<//>`)}
   </div>`;
