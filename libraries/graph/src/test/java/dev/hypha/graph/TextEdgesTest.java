@@ -198,6 +198,28 @@ class TextEdgesTest {
     }
 
     @Test
+    void theExportOfAnEmptyTableHasNoEdges() throws IOException {
+        assertEquals(List.of(), read("source,target,weight,label\n"));
+        assertWarned(Schema.PLAIN, "has no edges", "names of columns");
+        assertEquals(List.of(), read("Calls\r\nFrom;To;Weight", WEIGHTED, Map.of()));
+        assertEquals(List.of(), read("caller,callee,at\n", Schema.PLAIN, Map.of("columns", "caller,callee")));
+        assertRefused("Access denied\n", Schema.PLAIN, "line 1 of ", "has no numbers", "is it the right file?");
+        assertRefused("Calls\t\n1\t2\n", Schema.PLAIN, "line 1 of ", "source.skip");
+    }
+
+    @Test
+    void zeroBytesInLabelsDoNotMakeAFileWide() throws IOException {
+        for (String label : List.of("a\0b", "aa\0b", "a\0", "ä\0\0")) {
+            assertEquals(THREE, read("1,2," + label + "\n2,3,road\n4,5,rail\n"), label);
+        }
+        assertRefused("1,2,road\n2,3\0,rail\n", Schema.PLAIN, "line 2 of ", "'3\\u0000'");
+        String fewZeros = "1,2," + "上海北京".repeat(20) + "\n";
+        for (Charset each : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            assertEquals(List.of("1-2"), read(fewZeros.getBytes(each), Schema.PLAIN, Map.of()));
+        }
+    }
+
+    @Test
     void aFileWithoutEdgesIsAnEmptyGraph() throws IOException, InterruptedException {
         assertEquals(List.of(), read(""));
         assertWarned(Schema.PLAIN, "has no edges: it is empty");

@@ -15,16 +15,22 @@ public final class NumberColumn {
 
     /// Returns a number with a point as its decimal sign. A text without a point or a comma is not checked.
     public String withPoint(String field) {
-        if (field.indexOf('.') < 0 && field.indexOf(',') < 0) {
-            hasPlain |= !field.isEmpty() && Character.isDigit(field.charAt(field.length() - 1));
-            return field;
+        String number = withHyphen(field);
+        if (number.indexOf('.') < 0 && number.indexOf(',') < 0) {
+            hasPlain |= !number.isEmpty() && Character.isDigit(number.charAt(number.length() - 1));
+            return number;
         }
-        return decimals.withPoint(field);
+        return decimals.withPoint(number);
     }
 
     /// As [#withPoint], for a column of whole numbers.
     public String wholeWithPoint(String field) {
-        decimals.checkWhole(field, hasPlain);
+        decimals.checkWhole(withHyphen(field), hasPlain);
         return withPoint(field);
+    }
+
+    /// Programs write a real minus sign in Swedish, Norwegian and Finnish.
+    private static String withHyphen(String field) {
+        return field.startsWith("−") ? "-" + field.substring(1) : field;
     }
 }

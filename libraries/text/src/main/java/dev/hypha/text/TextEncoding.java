@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,8 +52,11 @@ final class TextEncoding {
         return isUtf8 ? all : new Recoded(new InputStreamReader(all, charset.newDecoder()));
     }
 
-    /// Detects UTF-16 or UTF-32 without a mark. Other texts have no zero bytes.
+    /// Detects UTF-16 or UTF-32 without a mark.
     private static Optional<Charset> wide(Path file, byte[] sample) {
+        if (hasOnlyStrayZeros(sample)) {
+            return Optional.empty();
+        }
         Optional<Charset> wide = TextFiles.byZeros(sample);
         if (wide.isEmpty() && IntStream.range(0, sample.length).anyMatch(each -> sample[each] == 0)) {
             throw new TextException(
@@ -59,6 +64,38 @@ final class TextEncoding {
                             + " text, set its encoding with the option 'encoding', such as UTF-16");
         }
         return wide;
+    }
+
+    /// Whether a text has one byte for each ASCII character, with some zeros such as programs in C leave in a field.
+    /// A wide text has few zeros too if it is Chinese, say, but it has one beside each line end, and is no UTF-8.
+    private static boolean hasOnlyStrayZeros(byte[] sample) {
+        int zeros = 0;
+        int narrowEnds = 0;
+        int wideEnds = 0;
+        for (int at = 0; at < sample.length; at++) {
+            byte each = sample[at];
+            if (each == 0) {
+                zeros++;
+            } else if (each == '\n' || each == '\r') {
+                if ((at > 0 && sample[at - 1] == 0) || (at + 1 < sample.length && sample[at + 1] == 0)) {
+                    wideEnds++;
+                } else {
+                    narrowEnds++;
+                }
+            } else if (each > 0 && each < ' ' && each != '\t') {
+                return false;
+            }
+        }
+        return (narrowEnds > 0 && wideEnds == 0 && zeros * 4 < sample.length)
+                || (zeros * 8 < sample.length && isUtf8(sample));
+    }
+
+    /// Allows for a character that is cut off at the end.
+    private static boolean isUtf8(byte[] sample) {
+        return !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(sample), CharBuffer.allocate(sample.length), false)
+                .isError();
     }
 
     /// A stream of characters as UTF-8.

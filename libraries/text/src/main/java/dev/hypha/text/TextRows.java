@@ -276,8 +276,8 @@ public final class TextRows implements AutoCloseable {
     }
 
     private static TextException undecodable(Path file, long lines) {
-        return new TextException(file + " has bytes after line " + lines + " that are not valid in its encoding;"
-                + " set it with the option 'encoding', such as windows-1252");
+        return new TextException(file + " has bytes " + (lines == 0 ? "in its first lines" : "after line " + lines)
+                + " that are not valid in its encoding;" + " set it with the option 'encoding', such as windows-1252");
     }
 
     @Override

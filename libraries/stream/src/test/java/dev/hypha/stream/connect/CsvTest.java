@@ -127,6 +127,16 @@ class CsvTest {
     }
 
     @Test
+    void numbersMayHaveARealMinusSignOrBeInfinite() throws IOException {
+        assertEquals(
+                List.of(
+                        new Sale("a", -7.25, Optional.of(-3)),
+                        new Sale("b", Double.POSITIVE_INFINITY, Optional.empty()),
+                        new Sale("c", Double.NEGATIVE_INFINITY, Optional.empty())),
+                read("shopName;price;count\na;−7,25;−3\nb;inf;\nc;-Inf;\n", TextFormat.OPEN).events);
+    }
+
+    @Test
     void aWrongHeaderIsNamedWithoutWaitingForMoreRows() throws IOException {
         Files.writeString(folder.resolve("a"), "shopName,cost\na,1\n");
         Files.writeString(folder.resolve("b"), "a,1\nb,2\nc,3\n");

@@ -76,6 +76,8 @@ class EventJsonTest {
                 "{'id':-1}|it is refused by Order: negative id",
                 "{'id':1}{'id':2}|it is not valid JSON",
                 "{'id':|it is not valid JSON",
+                "{'id':1,}|it is not valid JSON near byte 9",
+                "[|it is not valid JSON near byte 2: '['; each line needs one whole object",
                 "[]|it must be an object",
                 "``|it is empty",
                 "null|it is null"

@@ -3,10 +3,12 @@ package dev.hypha.graph.internal.edges;
 import dev.hypha.graph.GraphException;
 import dev.hypha.text.TextRows;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The columns in which a row has the parts of an edge.
 ///
@@ -56,6 +58,20 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
         return firstColumns(isWeighted);
     }
 
+    /// Whether a row has the names of both ends of edges: the usual ones, or those of the option `columns`.
+    static boolean areNamedBy(List<String> row, List<String> columns) {
+        Set<String> names = row.stream().map(EdgeColumns::bare).collect(Collectors.toSet());
+        boolean hasChosen = !columns.isEmpty()
+                && columns.stream()
+                        .map(EdgeColumns::bare)
+                        .allMatch(name -> !name.matches("[0-9]*") && names.contains(name));
+        return hasChosen || (!Collections.disjoint(names, SOURCES) && !Collections.disjoint(names, TARGETS));
+    }
+
+    private static String bare(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}0-9]", "");
+    }
+
     /// Source, target and perhaps the weight, in this order.
     private static EdgeColumns firstColumns(boolean isWeighted) {
         return new EdgeColumns(0, 1, isWeighted ? 2 : NONE, NONE, isWeighted ? 3 : 2, false);
@@ -86,8 +102,7 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
     private static Optional<Integer> find(TextRows rows, Set<String> names) {
         List<Integer> found = new ArrayList<>();
         for (int each = 0; each < rows.header().size(); each++) {
-            String name = rows.header().get(each).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}0-9]", "");
-            if (names.contains(name)) {
+            if (names.contains(bare(rows.header().get(each)))) {
                 found.add(each);
             }
         }

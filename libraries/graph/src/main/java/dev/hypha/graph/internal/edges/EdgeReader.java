@@ -18,11 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Reads the files of a [TextEdges] source.
 public record EdgeReader(TextEdges source) {
     /// The number of rows in which warnings are looked for, and in which a separator is put to the test.
     private static final int FIRST_ROWS = 100;
+
+    /// The size up to which a file may be a mere header.
+    private static final int TOP_BYTES = 1 << 16;
 
     /// An id, a separator and more; but no single number with decimals or separators of thousands.
     private static final Pattern SEVERAL_FIELDS =
@@ -148,7 +152,24 @@ public record EdgeReader(TextEdges source) {
 
     private TextRows openEdges() throws IOException {
         EdgeFormat format = source.format();
-        return open(source.edges(), format.text(), !format.columns().isEmpty() || format.adjacency());
+        TextFormat text = hasOnlyHeader() ? format.text().with("header", "yes") : format.text();
+        return open(source.edges(), text, !format.columns().isEmpty() || format.adjacency());
+    }
+
+    /// Whether the file is the export of an empty table. Without rows, a header is known only by its names.
+    private boolean hasOnlyHeader() throws IOException {
+        TextFormat text = source.format().text();
+        if (text.header().isPresent()
+                || !Files.isRegularFile(source.edges())
+                || Files.size(source.edges()) > TOP_BYTES) {
+            return false;
+        }
+        try (TextRows rows = TextRows.open(source.edges(), text.with("header", "yes"))) {
+            return !rows.next()
+                    && EdgeColumns.areNamedBy(rows.header(), source.format().columns());
+        } catch (TextException e) {
+            return false; // the scan meets the same error
+        }
     }
 
     /// Opens a file. In `1 2 Smith,John` the comma belongs to a column that is left out, and blanks are the separator.
@@ -201,6 +222,11 @@ public record EdgeReader(TextEdges source) {
         if (!rows.next()) {
             return Optional.empty();
         }
+        if (IntStream.range(0, rows.size()).noneMatch(field -> hasDigit(rows, field))) {
+            throw rows.refuse(
+                    "it has no numbers: '" + rows.shown() + "'. If it is a title, leave it out by source.skip."
+                            + " If it names columns, no edges with whole numbers as ids follow it; is it the right file?");
+        }
         FirstColumns columns = new FirstColumns(rows, source.weighted() ? 3 : 2, remedy());
         long row = 0;
         do {
@@ -211,6 +237,14 @@ public record EdgeReader(TextEdges source) {
             consumer.edge(from, to, weight);
         } while (++row < rowsMax && rows.next());
         return columns.leftOut();
+    }
+
+    private static boolean hasDigit(TextRows rows, int field) {
+        try {
+            return rows.text(field).chars().anyMatch(Character::isDigit);
+        } catch (TextException e) {
+            return false; // a label in another encoding, which need not be read
+        }
     }
 
     /// Whether a row has content after its last expected column, except for a comment.

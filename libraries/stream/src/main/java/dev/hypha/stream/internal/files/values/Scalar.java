@@ -44,8 +44,8 @@ public record Scalar(String expected, Function<String, Object> parser) {
                     text -> whole(text).byteValueExact()),
             entry(BigInteger.class, "a whole number", text -> decimal(text).toBigIntegerExact()),
             entry(BigDecimal.class, "a number", Scalar::decimal),
-            entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(text))),
-            entry(Float.class, "a number that fits a float", text -> inRange(text, Float.valueOf(text))),
+            entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(spelledOut(text)))),
+            entry(Float.class, "a number that fits a float", text -> inRange(text, Float.valueOf(spelledOut(text)))),
             entry(Boolean.class, "true or false", Scalar::flag),
             entry(YearMonth.class, "a month such as 2026-03", YearMonth::parse),
             entry(Duration.class, "a duration such as PT5S", Duration::parse),
@@ -62,6 +62,7 @@ public record Scalar(String expected, Function<String, Object> parser) {
         String moment = "a time such as 2026-03-01T12:00:00Z" + own + ", or "
                 + format.timeUnit().name().toLowerCase(Locale.ROOT)
                 + " since 1970 (see the options time-unit, time-pattern and time-zone)";
+        String local = own + " (see the option time-pattern)";
         Map<Class<?>, Scalar> all = new HashMap<>(TIMELESS);
         all.putAll(Map.ofEntries(
                 entry(Instant.class, moment, times::instant),
@@ -69,16 +70,16 @@ public record Scalar(String expected, Function<String, Object> parser) {
                 entry(OffsetDateTime.class, moment, text -> times.zoned(text).toOffsetDateTime()),
                 entry(
                         LocalDateTime.class,
-                        "a time such as 2026-03-01T12:00" + own,
+                        "a time such as 2026-03-01T12:00" + local,
                         text -> times.byPattern(text, LocalDateTime::from)
                                 .orElseGet(() -> LocalDateTime.parse(Times.withT(text)))),
                 entry(
                         LocalDate.class,
-                        "a date such as 2026-03-01" + own,
+                        "a date such as 2026-03-01" + local,
                         text -> times.byPattern(text, LocalDate::from).orElseGet(() -> LocalDate.parse(text))),
                 entry(
                         LocalTime.class,
-                        "a time of day such as 12:00:00" + own,
+                        "a time of day such as 12:00:00" + local,
                         text -> times.byPattern(text, LocalTime::from).orElseGet(() -> LocalTime.parse(text)))));
         return Map.copyOf(all);
     }
@@ -127,6 +128,14 @@ public record Scalar(String expected, Function<String, Object> parser) {
         BigDecimal number = new BigDecimal(text);
         require(number.scale() >= -DIGITS_MAX && number.scale() <= DIGITS_MAX);
         return number;
+    }
+
+    /// Python writes infinity as `inf`, and R as `Inf`.
+    private static String spelledOut(String number) {
+        int sign = number.startsWith("-") ? 1 : 0;
+        return number.length() == sign + 3 && number.regionMatches(true, sign, "inf", 0, 3)
+                ? number.substring(0, sign) + "Infinity"
+                : number;
     }
 
     /// Refuses an overflow, and Java's own suffixes as in `7d`.

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -88,6 +89,18 @@ public final class StrictJson {
         return module;
     }
 
+    /// The line is shortened for the message, so the place of the mistake is named.
+    private static String notJson(String line, IOException failure) {
+        String place = failure instanceof JsonProcessingException json && json.getLocation() != null
+                ? " near byte " + json.getLocation().getColumnNr()
+                : "";
+        boolean isOfArray = line.strip().startsWith("[")
+                || line.strip().equals("{")
+                || line.strip().endsWith("},");
+        return "it is not valid JSON" + place + ": '" + RowFields.shown(line) + "'"
+                + (isOfArray ? "; each line needs one whole object, as \"jq -c '.[]'\" makes of an array" : "");
+    }
+
     /// Says why some bytes are no event.
     public static String reason(IOException failure, byte[] bytes, int from, int length) {
         JsonNode value;
@@ -98,7 +111,7 @@ public final class StrictJson {
         } catch (IOException e) {
             return String.valueOf(e.getMessage()).startsWith("Invalid UTF-8")
                     ? "it is not valid UTF-8"
-                    : "it is not valid JSON: '" + RowFields.shown(new String(bytes, from, length, UTF_8)) + "'";
+                    : notJson(new String(bytes, from, length, UTF_8), e);
         }
         if (!(failure instanceof JsonMappingException mapping)) {
             return RowFields.shown(String.valueOf(failure.getMessage()));
