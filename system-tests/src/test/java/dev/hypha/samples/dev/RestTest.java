@@ -237,7 +237,7 @@ class RestTest {
                         .at("/states/0/verdict")
                         .asText());
         assertTrue(curl.get(job + "/logs").at("/lines/0").asText().endsWith("submitted"));
-        curl.post(job + "/resume", "-d", "{\"workers\": 2}");
+        curl.post(job + "/resume", "-d", "{\"workers\": 2, \"resetEventTime\": true}");
         curl.await(job, it -> it.get("workers").size() == 2);
         curl.post(job + "/cancel");
         curl.await("/streams?state=cancelled&name=SHOP", it -> it.get("total").asInt() == 1);

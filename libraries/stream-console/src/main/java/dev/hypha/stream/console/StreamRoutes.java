@@ -43,15 +43,24 @@ final class StreamRoutes {
 
     record JobFileKind(String kind) {}
 
-    record StreamChange(Optional<Integer> workers, Optional<List<String>> dropState, Optional<Long> acceptDuplicates) {
+    record StreamChange(
+            Optional<Integer> workers,
+            Optional<List<String>> dropState,
+            Optional<Long> acceptDuplicates,
+            Optional<Boolean> resetEventTime) {
         boolean isEmpty() {
-            return workers.isEmpty() && dropState.isEmpty() && acceptDuplicates.isEmpty();
+            return workers.isEmpty()
+                    && dropState.isEmpty()
+                    && acceptDuplicates.isEmpty()
+                    && !resetEventTime.orElse(false);
         }
 
         StreamSpec apply(StreamSpec spec) {
             StreamSpec staffed = workers.map(spec::workers).orElse(spec);
             StreamSpec pruned = dropState.map(staffed::dropState).orElse(staffed);
-            return acceptDuplicates.map(pruned::acceptDuplicatesFrom).orElse(pruned);
+            StreamSpec accepting =
+                    acceptDuplicates.map(pruned::acceptDuplicatesFrom).orElse(pruned);
+            return resetEventTime.orElse(false) ? accepting.resetEventTime() : accepting;
         }
     }
 
