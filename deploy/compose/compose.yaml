@@ -52,17 +52,17 @@ services:
   node-1:
     <<: *node
     command: node --config /etc/hypha/hypha.yaml --listen tcp://node-1:7101
-    volumes: [node-1:/var/lib/hypha, data:/data, ./config:/etc/hypha:ro, *functions]
+    volumes: [node-1:/var/lib/hypha, data:/data, scratch:/var/tmp, ./config:/etc/hypha:ro, *functions]
 
   node-2:
     <<: *node
     command: node --config /etc/hypha/hypha.yaml --listen tcp://node-2:7101
-    volumes: [node-2:/var/lib/hypha, data:/data, ./config:/etc/hypha:ro, *functions]
+    volumes: [node-2:/var/lib/hypha, data:/data, scratch:/var/tmp, ./config:/etc/hypha:ro, *functions]
 
   node-3:
     <<: *node
     command: node --config /etc/hypha/hypha.yaml --listen tcp://node-3:7101
-    volumes: [node-3:/var/lib/hypha, data:/data, ./config:/etc/hypha:ro, *functions]
+    volumes: [node-3:/var/lib/hypha, data:/data, scratch:/var/tmp, ./config:/etc/hypha:ro, *functions]
 
   console:
     <<: *client
@@ -118,5 +118,6 @@ volumes:
   node-3:
   operator:
   data:
+  scratch: # for the RocksDB state of jobs, because /tmp is memory
   prometheus:
   grafana:

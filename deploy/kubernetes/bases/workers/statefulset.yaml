@@ -82,4 +82,4 @@ spec:
         - {name: policy, configMap: {name: hypha-policy}}
         - {name: functions, configMap: {name: hypha-functions, optional: true}}
         - {name: data, persistentVolumeClaim: {claimName: hypha-data}}
-        - {name: tmp, emptyDir: {}}
+        - {name: tmp, emptyDir: {}} # on a disk, because the RocksDB state of jobs goes here

@@ -24,6 +24,7 @@ class ArchitectureTest {
             spi.internal: *
             yaml.internal: *
             jobs.internal: cli graph graph-console stream stream-console
+            jobs.internal.LocalDisk: stream-rocksdb
             core.internal.bridge: *
             placement.internal: runtime-core
             testkit.internal: testkit testkit-cluster

@@ -1,5 +1,6 @@
 package dev.hypha.stream.rocksdb;
 
+import dev.hypha.jobs.internal.LocalDisk;
 import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.StateStore;
 import dev.hypha.stream.spi.StreamExtension;
@@ -16,7 +17,7 @@ public final class RocksExtension implements StreamExtension {
     @Override
     public Map<String, Function<Options, StateStore.Factory>> stores() {
         return Map.of("rocksdb", options -> {
-            String path = options.text("path", System.getProperty("java.io.tmpdir"));
+            String path = options.text("path", LocalDisk.defaultFolder().toString());
             TypedPath.problem(path).ifPresent(problem -> options.problem("path", problem));
             return RocksState.in(Path.of(path));
         });

@@ -1,5 +1,6 @@
 package dev.hypha.stream.rocksdb;
 
+import dev.hypha.jobs.internal.LocalDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ final class StateFolder implements Closeable {
     private final FileChannel lock;
 
     StateFolder(Path parent) throws IOException {
+        LocalDisk.warnIfMemory(parent);
         try (DirectoryStream<Path> others = Files.newDirectoryStream(Files.createDirectories(parent), PREFIX + "*")) {
             others.forEach(StateFolder::deleteIfAbandoned);
         }

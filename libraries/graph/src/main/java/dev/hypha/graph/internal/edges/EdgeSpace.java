@@ -6,6 +6,7 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.WorkerStart;
 import dev.hypha.graph.spi.RowStore;
 import dev.hypha.graph.spi.RowStoreProvider;
+import dev.hypha.jobs.internal.LocalDisk;
 import dev.hypha.spi.internal.Services;
 import java.io.Closeable;
 import java.io.IOException;
@@ -83,9 +84,11 @@ public interface EdgeSpace extends Closeable {
     /// Opens a space for a worker on a node. Other executions of the job on this node have ended, and their data
     /// is deleted.
     static EdgeSpace open(JobSpec.State state, String node, WorkerStart start) throws IOException {
-        Path all = state.path().isEmpty()
-                ? Path.of(System.getProperty("java.io.tmpdir"), "hypha-graph")
-                : Path.of(state.path());
+        if (state.type().equals("memory")) {
+            return MEMORY;
+        }
+        Path all = state.path().isEmpty() ? LocalDisk.defaultFolder().resolve("hypha-graph") : Path.of(state.path());
+        LocalDisk.warnIfMemory(all);
         Path job = all.resolve(node).resolve(start.job());
         String run = start.run().replace('/', '-').substring(start.job().length() + 1);
         clear(job, run);
