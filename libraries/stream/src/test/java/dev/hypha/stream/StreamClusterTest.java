@@ -64,6 +64,12 @@ class StreamClusterTest {
                         && it.workers().size() == workers);
     }
 
+    private Map<String, Long> metric(String name) throws InterruptedException {
+        return NodeServices.of(cluster.runtime(job.status().driver().orElseThrow()))
+                .metrics()
+                .read("hypha.stream." + name);
+    }
+
     private void finish() throws InterruptedException {
         source.endAll();
         assertEquals(StreamStatus.State.DONE, job.join().state());
@@ -81,11 +87,9 @@ class StreamClusterTest {
     @Test
     void pausedWithTwoWorkersItResumesWithThreeAndOne() throws Exception {
         assertContains("The next result of 'n' is due", feed(2).explanation());
-        assertEquals(
-                Map.of("views", 100L),
-                NodeServices.of(cluster.runtime(job.status().driver().orElseThrow()))
-                        .metrics()
-                        .read("hypha.stream.events"));
+        assertEquals(Map.of("views", 100L), metric("events"));
+        Eventually.await(() -> metric("read"), Map.of("views", 100L)::equals);
+        assertEquals(Map.of("views", 0L), metric("results.waiting"));
         assertEquals(
                 1,
                 StreamCluster.submit(cluster.client(), spec("n"), "key")
@@ -148,6 +152,7 @@ class StreamClusterTest {
             feed(3);
             feed(3);
             Eventually.await(job::status, it -> it.explanation().toString().contains("it has not answered"));
+            Eventually.await(() -> metric("results.waiting"), Map.of("views", 100L)::equals);
             assertTrue(cluster.drain(node, Duration.ofSeconds(60)));
         }
         feed(2);

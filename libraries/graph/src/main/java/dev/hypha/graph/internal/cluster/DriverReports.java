@@ -6,10 +6,12 @@ import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.JobProgress.Phase;
 import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.JobStatus;
+import dev.hypha.graph.internal.engine.DriverEffect;
 import dev.hypha.graph.internal.engine.JobListener;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
+import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.JobNews;
 import java.time.InstantSource;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.function.Consumer;
 /// Reports the progress of a graph job to the master, by a [DriverLink]. Thread safe.
 final class DriverReports implements JobListener {
     private final DriverLink link;
+    private final GraphMetrics metrics;
     private final NodeId node;
     private final int attempt;
     private final InstantSource clock = InstantSource.system();
@@ -26,7 +29,8 @@ final class DriverReports implements JobListener {
     private JobProgress progress = JobProgress.NONE;
     private boolean held;
 
-    DriverReports(DriverId driver, JobSpec spec, TaskContext task) {
+    DriverReports(DriverId driver, JobSpec spec, TaskContext task, JobMetrics metrics) {
+        this.metrics = new GraphMetrics(metrics, driver.attempt() > 1, System::nanoTime);
         this.node = task.node();
         this.attempt = driver.attempt();
         this.link = new DriverLink(driver, new GraphPlan(spec), task, GraphKind.GRAPH, this::news);
@@ -68,6 +72,11 @@ final class DriverReports implements JobListener {
     }
 
     @Override
+    public void decided(JobProgress now, List<DriverEffect> effects) {
+        metrics.decided(now, effects);
+    }
+
+    @Override
     public void note(String line) {
         link.note(line);
     }
@@ -80,6 +89,7 @@ final class DriverReports implements JobListener {
             }
             held = now;
         }
+        metrics.hold(now);
         link.note(now ? "is paused before it has workers" : "is not paused any more, and asks for workers");
     }
 

@@ -37,6 +37,7 @@ import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
+import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.jobs.internal.StorePatience;
 import java.io.IOException;
@@ -63,8 +64,10 @@ public final class EngineFunctions {
     static void drive(DriverId driver, JobSpec spec) throws InterruptedException {
         TaskContext task = TaskContext.current();
         Hosted here = Hosted.by(task.runtime(), GraphKind.GRAPH);
-        DriverReports reports = new DriverReports(driver, spec, task);
-        try (DriverLink master = reports.link()) {
+        JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
+        DriverReports reports = new DriverReports(driver, spec, task, metrics);
+        try (metrics;
+                DriverLink master = reports.link()) {
             if (here.enter(master)) {
                 try (var _ = leaveOnDrain(task, spec)) {
                     drive(task, spec, reports);

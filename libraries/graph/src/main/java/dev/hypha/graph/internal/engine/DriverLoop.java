@@ -114,7 +114,9 @@ public final class DriverLoop {
     /// aggregators.
     private List<DriverEffect> on(DriverEvent event) {
         try {
-            return driver.on(event);
+            List<DriverEffect> decided = driver.on(event);
+            listener.decided(driver.progress(), decided);
+            return decided;
         } catch (GraphException e) {
             throw e;
         } catch (RuntimeException e) {

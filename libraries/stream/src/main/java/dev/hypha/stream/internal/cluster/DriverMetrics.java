@@ -1,59 +1,82 @@
 package dev.hypha.stream.internal.cluster;
 
-import dev.hypha.DistributedRuntime;
-import dev.hypha.core.internal.bridge.NodeBridge;
-import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.stream.StreamProgress;
+import dev.hypha.stream.StreamProgress.Phase;
+import dev.hypha.stream.internal.driver.Measurements;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// The metrics of the jobs that one node drives. Thread safe.
-final class DriverMetrics {
-    private static final Map<ServiceMetrics, DriverMetrics> BY_NODE = Collections.synchronizedMap(new WeakHashMap<>());
+/// The metrics of one driver. They come from the reports of rounds, so workers do nothing for them.
+final class DriverMetrics implements Measurements {
+    private final JobMetrics metrics;
+    private volatile boolean isWaiting = true;
 
-    private final List<DriverTask> drivers = new CopyOnWriteArrayList<>();
+    /// When the recovery began that is under way.
+    private @Nullable Long recovery;
 
-    private DriverMetrics(ServiceMetrics metrics) {
+    /// @param isSuccessor whether the job has had a driver before
+    DriverMetrics(JobMetrics metrics, boolean isSuccessor, Supplier<StreamProgress> current) {
+        this.metrics = metrics;
+        this.recovery = isSuccessor ? System.nanoTime() : null;
         Map.<String, Function<StreamProgress, Optional<Long>>>of(
                         "events", progress -> Optional.of(progress.events()),
                         "results", progress -> Optional.of(progress.published()),
+                        "results.waiting", progress -> Optional.of(unpublished(progress)),
                         "late", progress -> Optional.of(progress.late()),
                         "broken", progress -> Optional.of(progress.broken()),
                         "lag", progress -> progress.eventTime().map(DriverMetrics::age),
                         "checkpoint.age", progress -> progress.checkpointAt().map(DriverMetrics::age))
-                .forEach((name, value) -> metrics.provideEach("hypha.stream." + name, () -> read(value)));
+                .forEach((name, value) -> metrics.gauge(
+                        "hypha.stream." + name,
+                        () -> Optional.of(current.get())
+                                .filter(progress -> progress.workers() > 0)
+                                .flatMap(value)));
+        metrics.gauge("hypha.stream.waiting", () -> Optional.of(isWaiting ? 1L : 0L));
+        metrics.count("hypha.stream.read", 0);
     }
 
-    static DriverMetrics of(DistributedRuntime node) {
-        return BY_NODE.computeIfAbsent(NodeBridge.of(node).metrics(), DriverMetrics::new);
+    private static long unpublished(StreamProgress progress) {
+        return progress.steps().stream()
+                .filter(step -> step.kind().equals("output"))
+                .mapToLong(step -> step.in() - step.out())
+                .sum();
     }
 
     private static long age(Instant time) {
         return Duration.between(time, Instant.now()).toSeconds();
     }
 
-    private Map<String, Long> read(Function<StreamProgress, Optional<Long>> value) {
-        Map<String, Long> byJob = new HashMap<>();
-        drivers.forEach(driver -> Optional.of(driver.progress())
-                .filter(progress -> progress.workers() > 0)
-                .flatMap(value)
-                .ifPresent(number -> byJob.put(driver.name(), number)));
-        return byJob;
+    @Override
+    public void round(Duration time, long events) {
+        metrics.time("hypha.stream.round.duration", time);
+        metrics.count("hypha.stream.read", events);
     }
 
-    void add(DriverTask driver) {
-        drivers.add(driver);
+    @Override
+    public void checkpoint(Duration time) {
+        metrics.time("hypha.stream.checkpoint.duration", time);
     }
 
-    void remove(DriverTask driver) {
-        drivers.remove(driver);
+    @Override
+    public void entered(Phase phase) {
+        isWaiting = phase == Phase.STARTING || phase == Phase.RECOVERING;
+        if (recovery != null && !isWaiting) {
+            if (phase == Phase.RUNNING) {
+                metrics.time("hypha.stream.recovery.duration", Duration.ofNanos(System.nanoTime() - recovery));
+            }
+            recovery = null;
+        }
+    }
+
+    @Override
+    public void lost() {
+        isWaiting = true;
+        recovery = recovery == null ? System.nanoTime() : recovery;
     }
 }

@@ -9,6 +9,7 @@ import dev.hypha.jobs.internal.DriverLink;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.Hosted;
 import dev.hypha.jobs.internal.JobKind;
+import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.JobState;
 import dev.hypha.jobs.internal.StorePatience;
 import dev.hypha.stream.StreamProgress;
@@ -50,30 +51,22 @@ public final class DriverTask {
     /// @param work makes the call of a worker from its start
     public void run(Supplier<Job> job, Function<String, Call<?>> work) throws InterruptedException {
         if (here.enter(master)) {
-            DriverMetrics metrics = DriverMetrics.of(task.runtime());
-            metrics.add(this);
             try (master;
+                    JobMetrics metrics = JobMetrics.of(task.runtime(), plan.name());
                     var _ = new DrainWatch(task, HANDOVER)) {
                 master.start();
-                StreamPlan.Ending ending = drive(job, work);
+                StreamPlan.Ending ending =
+                        drive(job, work, new DriverMetrics(metrics, master.id().attempt() > 1, () -> progress.get()));
                 note(ending.failure().isEmpty() ? ending.progress().line() : ending.failure());
                 master.ended(ending);
             } finally {
                 here.leave(master);
-                metrics.remove(this);
             }
         }
     }
 
-    String name() {
-        return plan.name();
-    }
-
-    StreamProgress progress() {
-        return progress.get();
-    }
-
-    private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work) throws InterruptedException {
+    private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work, DriverMetrics metrics)
+            throws InterruptedException {
         try {
             Job job = StorePatience.OF_DRIVERS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, this::note);
             Driver driver = new Driver(
@@ -85,6 +78,7 @@ public final class DriverTask {
                             Thread::startVirtualThread,
                             this::note,
                             this::warn));
+            driver.measure(metrics);
             progress = driver::progress;
             master.begin(driver::order);
             driver.run();

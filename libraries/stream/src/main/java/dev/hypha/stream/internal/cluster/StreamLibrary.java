@@ -1,12 +1,15 @@
 package dev.hypha.stream.internal.cluster;
 
+import static dev.hypha.spi.internal.DeclaredMetric.counter;
 import static dev.hypha.spi.internal.DeclaredMetric.gauge;
+import static dev.hypha.spi.internal.DeclaredMetric.histogram;
 
+import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.DeclaredMetric;
 import dev.hypha.spi.internal.Library;
 import java.util.List;
 
-/// The metrics of stream jobs, which [DriverMetrics] provides.
+/// The metrics of stream jobs, which [DriverMetrics] provides, and their functions that take no slot.
 public final class StreamLibrary implements Library {
     private static final String JOB = "hypha.job.name";
 
@@ -16,6 +19,14 @@ public final class StreamLibrary implements Library {
     @Override
     public String section() {
         return "stream";
+    }
+
+    /// These last as long as their node, which runs each once at most.
+    @Override
+    public List<DeclaredFunction> functions() {
+        return List.of(
+                DeclaredFunction.named("dev.hypha.stream.lead").withoutSlot(),
+                DeclaredFunction.named("dev.hypha.stream.attend").withoutSlot());
     }
 
     @Override
@@ -35,6 +46,25 @@ public final class StreamLibrary implements Library {
                 gauge("hypha.stream.lag", "s", "How far the event time of a stream job is behind the clock.")
                         .by(JOB),
                 gauge("hypha.stream.checkpoint.age", "s", "Time since the newest checkpoint of a stream job.")
-                        .by(JOB));
+                        .by(JOB),
+                counter("hypha.stream.read", "{event}", "Events that a stream job has read, also again after a loss.")
+                        .by(JOB),
+                gauge(
+                                "hypha.stream.results.waiting",
+                                "{result}",
+                                "Results of a stream job that its sinks do not have yet.")
+                        .by(JOB),
+                gauge("hypha.stream.waiting", "{job}", "Stream jobs that wait for workers.")
+                        .by(JOB),
+                histogram("hypha.stream.round.duration", "s", "Time until all workers have completed a round."),
+                histogram(
+                        "hypha.stream.checkpoint.duration",
+                        "s",
+                        "Time from the round that takes a stream job's checkpoint until the round that finds it complete."),
+                histogram(
+                        "hypha.stream.recovery.duration",
+                        "s",
+                        "Time from a lost worker, or from the start of a further driver, until a stream job has"
+                                + " completed a round."));
     }
 }

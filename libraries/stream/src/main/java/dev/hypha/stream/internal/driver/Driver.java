@@ -68,6 +68,11 @@ public final class Driver {
         this.monitor = new Monitor(job, environment.log, environment.warnings);
     }
 
+    /// Sets what receives the driver's measurements. Called before the first step.
+    public void measure(Measurements receiver) {
+        monitor.measure(receiver);
+    }
+
     /// Pauses, resumes or stops the job. A stop is final.
     public synchronized void order(DriverOrder wanted) {
         if (order != DriverOrder.CANCEL) {

@@ -39,11 +39,16 @@ final class Monitor {
     private volatile Phase phase = Phase.STARTING;
     private volatile String obstacle = "";
     private boolean isNewExecution;
+    private Measurements measurements = Measurements.NONE;
 
     Monitor(Job job, Consumer<String> log, Consumer<String> warnings) {
         this.job = job;
         this.log = log;
         this.warnings = warnings;
+    }
+
+    void measure(Measurements receiver) {
+        measurements = receiver;
     }
 
     Phase phase() {
@@ -57,6 +62,7 @@ final class Monitor {
             warn(seen.newest);
         }
         phase = next;
+        measurements.entered(next);
     }
 
     void waits(String reason) {
@@ -79,6 +85,7 @@ final class Monitor {
 
     void lost(String reason) {
         recoveries.incrementAndGet();
+        measurements.lost();
         phase = Phase.RECOVERING;
         obstacle = "its workers were lost: " + reason;
         log.accept("recovers: " + reason);
@@ -106,6 +113,7 @@ final class Monitor {
                 execution.point.base(),
                 execution.checkpoints.last(),
                 full);
+        seen.measure(job.plan(), before == null ? null : before.newest, measurements);
         if (before == null) {
             recent = new Recent(seen, seen, seen);
         } else if (now - before.middle.now() < SPAN_MILLIS) {

@@ -1,11 +1,14 @@
 package dev.hypha.stream.internal.driver;
 
+import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.worker.Report;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The state of an execution after a round. It does not change.
 ///
@@ -24,6 +27,25 @@ record Observation(
         Map<Integer, Long> fullMillis) {
     Checkpoint.Totals totals(Step step) {
         return barrier.totals(step, base);
+    }
+
+    /// Reports what has happened since the round before, which the first round of an execution does not have.
+    void measure(Plan plan, @Nullable Observation before, Measurements measurements) {
+        if (barrier.round().pace().fires()) {
+            long events = 0;
+            for (Step step : plan.steps()) {
+                if (step.work() instanceof Step.Read) {
+                    Checkpoint.Totals earlier = before == null
+                            ? base.totals().getOrDefault(step.label(), Checkpoint.Totals.ZERO)
+                            : before.totals(step);
+                    events += totals(step).out() - earlier.out();
+                }
+            }
+            measurements.round(Duration.ofMillis(now - barrier.round().now()), events);
+        }
+        if (before != null && checkpoint.number() != before.checkpoint.number()) {
+            measurements.checkpoint(Duration.ofMillis(now - checkpoint.moment().now()));
+        }
     }
 
     long nextDue(Step step) {
