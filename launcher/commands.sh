@@ -314,7 +314,7 @@ Commands:
                their slots.
   master     Starts the masters of graph jobs and of streams, unless they run.
                If the node of a master is lost, another node starts one that
-               continues.
+               continues. Nodes that set jobs.store need no such command.
   pause      Pauses a job at its next barrier, after a checkpoint if it makes
                any, until it is resumed. For a stream, this waits until its
                state is stored and its results are published.

@@ -13,5 +13,8 @@ coordination:
 checkpoint:
   store: file
   path: /data/checkpoints
+jobs: # they continue after all nodes were down
+  store: file
+  path: /data/checkpoints
 metrics:
   listen: 0.0.0.0:9464

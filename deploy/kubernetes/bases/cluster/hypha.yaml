@@ -8,5 +8,8 @@ security:
 checkpoint:
   store: file
   path: /data/checkpoints
+jobs: # they continue after all nodes were down
+  store: file
+  path: /data/checkpoints
 log:
   format: json

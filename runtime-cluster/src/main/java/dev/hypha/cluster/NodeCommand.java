@@ -6,6 +6,7 @@ import dev.hypha.core.Observation;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.Library;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -191,6 +193,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
         drainAtEnd(runtime, configured.options().drainTimeout());
         ErrorGuard.whenFatal(this::giveUp);
+        noteUnsetSections(configured);
         sayReady(runtime);
         DrainReport report = leftByItself(runtime); // a signal runs the shutdown hook instead
         if (!signalled) {
@@ -264,6 +267,15 @@ public final class NodeCommand implements Callable<Integer> {
                 settings.put(CoordinationReader.PREFIX + key, List.of(Typed.clean(value)), "--coordination " + key));
         if (insecure) {
             settings.put(ConfigKey.INSECURE.text(), List.of("true"), "--insecure");
+        }
+    }
+
+    private static void noteUnsetSections(ClusterConfig configured) {
+        Set<String> keys = configured.observation().forServices().keySet();
+        for (Library library : ConfigKeys.libraries()) {
+            if (keys.stream().noneMatch(key -> key.startsWith(library.section() + "."))) {
+                library.noteIfUnset().ifPresent(NodeLog.of(NodeCommand.class)::info);
+            }
         }
     }
 

@@ -40,6 +40,7 @@ final class UnknownVariables {
     static List<String> in(Map<String, String> environment, ClusterConfig config) {
         Set<String> known = new HashSet<>(config.checkpoints().options().values());
         known.addAll(config.settings().values());
+        known.addAll(config.observation().forServices().values()); // as that of jobs.password-variable
         known.addAll(environment.values()); // as that of HYPHA_CHECKPOINT_PASSWORD_VARIABLE
         known.add(HOME);
         Arrays.stream(ConfigKey.values()).map(key -> key.declared().variable()).forEach(known::add);

@@ -30,7 +30,8 @@ import java.util.UUID;
 /// ```
 ///
 /// A *master* on one of the nodes knows all jobs, and which nodes can run workers. It is started with the first job,
-/// or by [#startMaster]. If its node is lost, another master replaces it, while jobs continue. Requests that get no
+/// by [#startMaster], or by nodes that set `jobs.store`.
+/// If its node is lost, another master replaces it, while jobs continue. Requests that get no
 /// answer are repeated for [#PATIENCE]; repeating a request has no further effect.
 public final class GraphCluster {
     /// How long callers look for a master before they give up.
@@ -119,11 +120,11 @@ public final class GraphCluster {
     /// All jobs, including those that have ended recently.
     ///
     /// @param runtime the runtime of a node or a client
-    /// @return the jobs in the order of their submission; empty if there is no master
+    /// @return the jobs in the order of their submission; empty if there is no master, and no node is starting one
     /// @throws InterruptedException if interrupted while waiting for the master
     public static List<JobStatus> jobs(DistributedRuntime runtime) throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
-        return master.settled().leader().isEmpty() ? List.of() : master.jobs(new MasterRequest.Jobs(""));
+        return master.isExpected() ? master.jobs(new MasterRequest.Jobs("")) : List.of();
     }
 
     /// The nodes that can run workers, and how many each of them runs.

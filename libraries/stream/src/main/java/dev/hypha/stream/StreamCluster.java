@@ -141,7 +141,7 @@ public final class StreamCluster {
     }
 
     /// Starts a master of streams, unless there is one. It resumes the jobs whose records are in the store: this is
-    /// needed after all nodes were down at once.
+    /// needed after all nodes were down at once, unless they set `jobs.store`.
     public static void startMaster(DistributedRuntime runtime, String store, Map<String, String> options)
             throws InterruptedException {
         MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
@@ -169,10 +169,9 @@ public final class StreamCluster {
             throws InterruptedException {
         MasterClient master = new MasterClient(runtime, StreamKind.STREAM);
         return ask(() -> {
-            MasterClient.View view = master.settled(PATIENCE);
-            return view.leader().isEmpty() && view.attended().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(master.ask(request, PATIENCE));
+            return master.settled(PATIENCE).expectsMaster()
+                    ? Optional.of(master.ask(request, PATIENCE))
+                    : Optional.empty();
         });
     }
 

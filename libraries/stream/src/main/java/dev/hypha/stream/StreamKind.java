@@ -3,6 +3,7 @@ package dev.hypha.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.Call;
+import dev.hypha.Placement;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.JobKind;
@@ -21,6 +22,17 @@ final class StreamKind implements JobKind {
     static final StreamKind STREAM = new StreamKind();
 
     private StreamKind() {}
+
+    /// Listed in `META-INF/services`.
+    public static final class Listed implements JobKind.Provider {
+        /// For [java.util.ServiceLoader].
+        public Listed() {}
+
+        @Override
+        public JobKind kind() {
+            return STREAM;
+        }
+    }
 
     @Override
     public String name() {
@@ -56,8 +68,12 @@ final class StreamKind implements JobKind {
 
     @Override
     public Call<?> startDriver(DriverId driver, JobPlan plan) {
-        return StreamFunctionsCalls.startDriver(driver, Messages.write(plan))
-                .on(((StreamPlan) plan).staffing().placement());
+        return StreamFunctionsCalls.startDriver(driver, Messages.write(plan)).on(workers(plan));
+    }
+
+    @Override
+    public Placement workers(JobPlan plan) {
+        return ((StreamPlan) plan).staffing().placement();
     }
 
     @Override

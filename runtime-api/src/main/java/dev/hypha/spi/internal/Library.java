@@ -2,6 +2,7 @@ package dev.hypha.spi.internal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What a library adds to the configuration, the metrics, the permissions and the log of a node. Listed in
 /// `META-INF/services`; `CONTRIBUTING.md` has an example.
@@ -28,6 +29,13 @@ public interface Library {
     /// @return the values that the node's service receives; their keys begin with the section and a dot
     default Map<String, String> check(Section section) {
         return section.values();
+    }
+
+    /// What `hypha node` logs at its start if the section is not set.
+    ///
+    /// @return what the node does not do, and what to set
+    default Optional<String> noteIfUnset() {
+        return Optional.empty();
     }
 
     /// The metrics that the library provides through [dev.hypha.spi.ServiceMetrics]. Others are not exported.

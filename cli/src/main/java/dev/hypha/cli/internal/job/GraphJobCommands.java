@@ -64,9 +64,8 @@ final class GraphJobCommands implements JobCommands {
     }
 
     @Override
-    public boolean mayHaveUnlistedJobs(DistributedRuntime runtime) throws InterruptedException {
-        var view = new GraphMaster(runtime, GraphCluster.PATIENCE).look();
-        return view.leader().isPresent() || view.attended().isPresent();
+    public boolean hasMaster(DistributedRuntime runtime) throws InterruptedException {
+        return new GraphMaster(runtime, GraphCluster.PATIENCE).look().leader().isPresent();
     }
 
     @Override

@@ -35,8 +35,8 @@ interface JobCommands {
     /// All jobs. Empty if there is no master.
     List<Summary> list(DistributedRuntime runtime) throws InterruptedException;
 
-    /// Whether [#find] may find a job that [#list] has missed, because a lost master is being replaced.
-    boolean mayHaveUnlistedJobs(DistributedRuntime runtime) throws InterruptedException;
+    /// Whether a master answers. Without one, jobs may be stored that [#list] does not know.
+    boolean hasMaster(DistributedRuntime runtime) throws InterruptedException;
 
     /// Finds a job by its id or name, and throws if there is none.
     Job find(DistributedRuntime runtime, String job) throws InterruptedException;

@@ -3,6 +3,8 @@ package dev.hypha.cli.internal.job;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.cli.internal.job.JobCommands.Job;
 import dev.hypha.cli.internal.job.JobCommands.Summary;
+import dev.hypha.graph.GraphException;
+import dev.hypha.jobs.internal.JobsLibrary;
 import dev.hypha.stream.StreamException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ import java.util.stream.Collectors;
 final class JobFinder {
     /// How long to wait for more jobs of a name once one is found. The master of another kind may be down.
     private static final Duration SAME_NAME_TIMEOUT = Duration.ofSeconds(2);
+
+    static final String NO_MASTER = "no master of jobs runs; " + JobsLibrary.REMEDY;
 
     private record Match(JobCommands kind, Summary job) {}
 
@@ -68,16 +72,18 @@ final class JobFinder {
                 .kind();
     }
 
-    /// Leaves the search to a kind that may still have the job. If no other kind has jobs, its own error says most.
+    /// If only one kind has jobs, its own error says most.
     private static Job findUnlisted(Map<JobCommands, List<Summary>> lists, DistributedRuntime runtime, String job)
             throws InterruptedException {
         int total = lists.values().stream().mapToInt(List::size).sum();
         for (Map.Entry<JobCommands, List<Summary>> each : lists.entrySet()) {
-            if (each.getValue().size() == total || each.getKey().mayHaveUnlistedJobs(runtime)) {
+            if (each.getValue().size() == total && (total > 0 || each.getKey().hasMaster(runtime))) {
                 return each.getKey().find(runtime, job);
             }
         }
-        throw missing(job);
+        throw total > 0
+                ? missing(job)
+                : new GraphException(GraphException.Kind.MASTER, "the job '" + job + "' is not known, as " + NO_MASTER);
     }
 
     static RuntimeException missing(String job) {

@@ -33,11 +33,15 @@ final class JobListCommand extends JobCommand {
                     out(),
                     Map.of("jobs", jobs.stream().map(JobCommands.Summary::json).toList()));
         } else if (jobs.isEmpty()) {
-            out().println("there are no graph jobs");
+            out().println("there are no jobs");
         } else {
             Table table = new Table("JOB", "STATE", "PROGRESS");
             jobs.forEach(job -> table.add(job.id(), DisplayText.lower(job.state()), job.progress()));
             table.print(out());
+        }
+        if (jobs.isEmpty()
+                && !KindQuestions.askAll(KINDS, kind -> kind.hasMaster(runtime)).containsValue(true)) {
+            err().println("hypha: " + JobFinder.NO_MASTER);
         }
         return OK;
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "master",
         description = "Starts the masters of graph jobs and of streams, unless they run. If the node of a master is"
-                + " lost, another node starts one that continues.",
+                + " lost, another node starts one that continues. Nodes that set jobs.store need no such command.",
         footer = {
             "",
             "Exit code 0: such a master answers; 1: none does, one leads that has another store, its store cannot be opened,"

@@ -58,8 +58,8 @@ final class StreamJobCommands implements JobCommands {
     }
 
     @Override
-    public boolean mayHaveUnlistedJobs(DistributedRuntime runtime) {
-        return false; // the list itself waits for a new master
+    public boolean hasMaster(DistributedRuntime runtime) throws InterruptedException {
+        return StreamCluster.master(runtime).isPresent();
     }
 
     @Override

@@ -176,7 +176,7 @@ class JobCommandTest {
                     folder.resolve("long.yaml"),
                     "{name: long, source: {type: rmat, scale: 6}, algorithm: {name: pagerank, iterations: 2000000000}}");
             assertEquals(0, job("ls", "--peer", peer));
-            assertEquals("there are no graph jobs", out.toString().strip());
+            assertEquals("there are no jobs", out.toString().strip());
             assertEquals(0, job("workers", "--peer", peer));
             assertTrue(out.toString().startsWith("no node takes workers yet"), out::toString);
             Path records = folder.resolve("records");

@@ -107,8 +107,8 @@ class JobFinderTest {
         }
 
         @Override
-        public boolean mayHaveUnlistedJobs(DistributedRuntime runtime) {
-            return false;
+        public boolean hasMaster(DistributedRuntime runtime) {
+            return true;
         }
 
         @Override

@@ -176,7 +176,7 @@ class JobStreamTest {
                 .start()) {
             Map<String, String> peers = Map.of("HYPHA_PEERS", LiveCluster.endpoint(node));
             assertEquals(new Said(0, "", ""), cluster.run(peers, "job", "master"));
-            expect(0, "there are no graph jobs", cluster.run(peers, "job", "ls"));
+            expect(0, "there are no jobs", cluster.run(peers, "job", "ls"));
             expect(1, "HYP-GRAPH-008", cluster.run(peers, "job", "status", "nobody"));
             expect(1, "HYP-CALL-008", cluster.run(peers, "job", "submit", stream("new", "sink: good"), "--dry-run"));
         }

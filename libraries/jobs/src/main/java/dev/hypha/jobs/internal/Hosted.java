@@ -22,7 +22,11 @@ public final class Hosted {
     private final AtomicReference<@Nullable StoreSettings> attendance = new AtomicReference<>();
     private final Map<DriverId, DriverLink> drivers = new ConcurrentHashMap<>();
 
-    private Hosted() {}
+    private final Optional<StoreSettings> configured;
+
+    private Hosted(Optional<StoreSettings> configured) {
+        this.configured = configured;
+    }
 
     /// The parts that a node hosts.
     ///
@@ -30,7 +34,7 @@ public final class Hosted {
     public static Hosted by(DistributedRuntime runtime, JobKind kind) {
         return BY_RUNTIME
                 .computeIfAbsent(runtime, _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(kind.name(), _ -> new Hosted());
+                .computeIfAbsent(kind.name(), _ -> new Hosted(StoreSettings.configuredOn(runtime)));
     }
 
     Optional<MasterTask> master() {
@@ -69,9 +73,18 @@ public final class Hosted {
                 == null;
     }
 
-    /// The settings with which this node would start a new master, if it registers with the master.
+    /// The store of the node's configuration. Every master on this node uses it, whoever starts it.
+    Optional<StoreSettings> configured() {
+        return configured;
+    }
+
+    /// The settings with which this node would start a new master, if it registers with the master or is about to.
     Optional<StoreSettings> attends() {
-        return Optional.ofNullable(attendance.get());
+        return configured.or(() -> Optional.ofNullable(attendance.get()));
+    }
+
+    boolean isAttending() {
+        return attendance.get() != null;
     }
 
     void endAttendance() {

@@ -1,6 +1,7 @@
 package dev.hypha.jobs.internal;
 
 import dev.hypha.Call;
+import dev.hypha.Placement;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
 
@@ -12,6 +13,12 @@ public interface JobKind {
     /// @param call the call that sends it
     /// @param reading reads the answer
     record Question<A>(Call<A> call, Function<A, MasterAnswer> reading) {}
+
+    /// Makes a kind known to the [JobsService]. Listed in `META-INF/services`.
+    interface Provider {
+        /// The kind.
+        JobKind kind();
+    }
 
     /// The name of the kind, such as `graph`. Each kind has its own master, records and slots under this name. So jobs
     /// without an end do not take the slots of the others, and a master of an older release never sees a new kind.
@@ -30,6 +37,9 @@ public interface JobKind {
 
     /// Starts a driver on any node.
     Call<?> startDriver(DriverId driver, JobPlan plan);
+
+    /// The nodes on which the workers of a job may run.
+    Placement workers(JobPlan plan);
 
     /// Passes an order to a driver.
     Call<?> order(DriverId driver, DriverOrder order);

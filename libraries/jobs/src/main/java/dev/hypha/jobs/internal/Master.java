@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Decides about jobs: a state machine without clock, threads or connections. Its inputs are requests and the time;
@@ -369,27 +370,37 @@ final class Master {
     /// Checks what has timed out.
     ///
     /// @param left nodes that are known to have left
-    void tick(Instant now, Set<NodeId> left) {
+    /// @param hasNode whether any node could run a job; if not, it waits, as its nodes may start last
+    void tick(Instant now, Set<NodeId> left, BiPredicate<DriverId, JobPlan> hasNode) {
         nodes.tick(now, left).forEach(slots::remove);
         for (Job job : List.copyOf(jobs.values())) {
             if (!job.record.state().isEnd() && isLost(job, now)) {
-                lost(job, now);
+                lost(job, now, hasNode);
             }
         }
     }
 
-    private void lost(Job job, Instant now) {
+    private void lost(Job job, Instant now, BiPredicate<DriverId, JobPlan> hasNode) {
         if (job.news != null) {
             job.journal.add(now, "driver " + job.record.attempt() + " on " + job.news.driver() + " is lost");
         }
         switch (job.record.state()) {
-            case RUNNING -> drive(job, now);
-            case CANCELLING -> end(job, cancelled(job), now);
-            default -> {
-                slots.release(job.record.id());
-                job.news = null;
-                job.heard = Instant.EPOCH;
+            case RUNNING -> {
+                if (hasNode.test(job.driver(), job.record.plan())) {
+                    drive(job, now);
+                } else if (!job.heard.equals(Instant.EPOCH)) {
+                    job.journal.add(now, "waits for a node that fits execution.selector and has the job's library");
+                    leaveUndriven(job);
+                }
             }
+            case CANCELLING -> end(job, cancelled(job), now);
+            default -> leaveUndriven(job);
         }
+    }
+
+    private void leaveUndriven(Job job) {
+        slots.release(job.record.id());
+        job.news = null;
+        job.heard = Instant.EPOCH;
     }
 }

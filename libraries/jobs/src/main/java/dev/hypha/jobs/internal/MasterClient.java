@@ -90,7 +90,8 @@ public final class MasterClient {
         return new JobException(
                 Kind.MASTER,
                 "no master of jobs answers within " + patience.toSeconds()
-                        + " s; start one with 'hypha job master'"
+                        + " s; if the nodes set jobs.store, their logs say why; otherwise start one with"
+                        + " 'hypha job master'"
                         + seen.map(it -> "; the last failure seen: " + it.text())
                                 .orElse(""),
                 // A node without the functions cannot lead, so it is not why the others gave no answer.
@@ -183,7 +184,12 @@ public final class MasterClient {
     ///     seen
     /// @param denial the refusal by a policy, if that is the only reason why the view is incomplete
     public record View(
-            Optional<Leader> leader, Optional<StoreSettings> attended, boolean complete, Optional<Failure> denial) {}
+            Optional<Leader> leader, Optional<StoreSettings> attended, boolean complete, Optional<Failure> denial) {
+        /// Whether a master leads, or nodes are about to start one.
+        public boolean expectsMaster() {
+            return leader.isPresent() || attended.isPresent();
+        }
+    }
 
     /// Asks all nodes whether they lead, repeatedly until one does or it is certain that none does.
     ///

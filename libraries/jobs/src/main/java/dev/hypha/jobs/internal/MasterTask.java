@@ -55,9 +55,10 @@ public final class MasterTask {
     /// Leads until the call is cancelled, its node drains, or another master leads. Returns at once if the node
     /// already leads, or is about to.
     ///
-    /// @param settings the store for records of jobs
-    public static void lead(TaskContext task, JobKind kind, StoreSettings settings) throws InterruptedException {
+    /// @param wanted the store for records of jobs, unless the node's configuration names one
+    public static void lead(TaskContext task, JobKind kind, StoreSettings wanted) throws InterruptedException {
         Hosted here = Hosted.by(task.runtime(), kind);
+        StoreSettings settings = here.configured().orElse(wanted);
         if (!here.beginLeading()) { // before a term begins, which would end that of the node's own master
             return;
         }
@@ -70,7 +71,15 @@ public final class MasterTask {
             try (Leadership leadership = elected.get()) {
                 MasterTask started = new MasterTask(task, kind, settings, store, leadership);
                 here.enter(started);
-                LOG.info("node {} leads jobs, term {}", task.node(), started.records.term());
+                LOG.info(
+                        "node {} leads jobs, term {}; the records of {} jobs are in {}{}",
+                        task.node(),
+                        started.records.term(),
+                        kind.name(),
+                        settings.text(),
+                        here.configured().isPresent()
+                                ? ""
+                                : "; set jobs.store to have them continue after all nodes were down");
                 started.run();
             }
         } finally {
@@ -128,7 +137,7 @@ public final class MasterTask {
     private synchronized List<MasterEffect> tick() throws InterruptedException {
         Set<NodeId> gone = left();
         master.present(seen, clock.instant());
-        master.tick(clock.instant(), gone);
+        master.tick(clock.instant(), gone, this::hasNode);
         records.store(master.effects());
         long end = System.nanoTime() + TICK.toNanos();
         for (long left = TICK.toMillis();
@@ -137,6 +146,12 @@ public final class MasterTask {
             wait(left);
         }
         return records.ready();
+    }
+
+    private boolean hasNode(DriverId driver, JobPlan plan) {
+        return runtime.explain(kind.startDriver(driver, plan).on(kind.workers(plan)))
+                .chosen()
+                .isPresent();
     }
 
     /// The nodes that have left since the last call.

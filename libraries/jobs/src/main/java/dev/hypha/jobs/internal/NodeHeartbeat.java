@@ -47,6 +47,16 @@ public final class NodeHeartbeat {
     /// registers.
     public static void attend(TaskContext task, JobKind kind, StoreSettings settings) throws InterruptedException {
         Hosted here = Hosted.by(task.runtime(), kind);
+        here.configured()
+                .filter(own -> !own.equals(settings))
+                .ifPresent(own -> LOG.warn(
+                        "HYP-GRAPH-009 the master of {} jobs keeps its records in {}, but jobs.store of node {} names"
+                                + " {}: after all nodes were down, this node would not find these jobs; give all nodes"
+                                + " the same setting, and restart the master's node",
+                        kind.name(),
+                        settings.text(),
+                        task.node(),
+                        own.text()));
         if (here.beginAttendance(settings)) {
             try {
                 new NodeHeartbeat(task, kind, here).run();

@@ -1,8 +1,12 @@
 package dev.hypha.jobs.internal;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// A checkpoint store, as it is opened on any node.
@@ -16,6 +20,18 @@ public record StoreSettings(String store, Map<String, String> options) {
     /// Copies the options.
     public StoreSettings {
         options = Map.copyOf(options);
+    }
+
+    /// The store that a node's configuration names for the records of jobs.
+    static Optional<StoreSettings> configuredOn(DistributedRuntime node) {
+        String prefix = JobsLibrary.SECTION + ".";
+        Map<String, String> options = new HashMap<>();
+        NodeBridge.of(node).settings().forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                options.put(key.substring(prefix.length()), value);
+            }
+        });
+        return Optional.ofNullable(options.remove("store")).map(store -> new StoreSettings(store, options));
     }
 
     /// Whether nodes can share a kind of store. For `rocksdb` the answer needs no artifact, so that nobody adds one

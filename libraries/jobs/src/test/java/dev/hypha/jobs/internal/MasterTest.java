@@ -76,8 +76,25 @@ class MasterTest {
         for (int attempt = 1; attempt <= 10_000; attempt++) {
             Instant now = BEGIN.plus(Duration.ofHours(attempt));
             assertEquals(DriverOrder.GO, order(master.on(report(new DriverId(id, attempt), 1, List.of()), now)));
-            master.tick(now, Set.of(node(1)));
+            master.tick(now, Set.of(node(1)), (_, _) -> true);
         }
+    }
+
+    @Test
+    void aJobWaitsForItsNodesWithoutUsingUpItsDrivers() {
+        Master master = new Master(List.of(), BEGIN);
+        String id = submit(master, "00000001").id();
+        assertEquals(1, starts(master).size());
+
+        for (int minute = 1; minute <= 2 * Master.ATTEMPTS_MAX; minute++) {
+            master.tick(BEGIN.plus(Duration.ofMinutes(minute)), Set.of(), (_, _) -> false);
+        }
+        assertEquals(List.of(), starts(master));
+        String log = master.on(new MasterRequest.Logs(id, 0), BEGIN).toString();
+        assertEquals(2, log.split("waits for a node", -1).length, log);
+
+        master.tick(BEGIN.plus(Duration.ofHours(1)), Set.of(), (_, _) -> true);
+        assertEquals(new DriverId(id, 2), starts(master).getFirst().driver());
     }
 
     @Test
@@ -101,7 +118,7 @@ class MasterTest {
         assertEquals(DriverOrder.GO, order(master.on(report(first, 1, List.of()), BEGIN)));
         Instant later = BEGIN.plus(Master.DRIVER_SILENCE).plusMillis(1);
         starts(master);
-        master.tick(later, Set.of());
+        master.tick(later, Set.of(), (_, _) -> true);
         assertEquals(new DriverId(id, 2), starts(master).getFirst().driver());
         assertEquals(DriverOrder.STOP, order(master.on(report(first, 1, List.of()), later)));
         assertEquals(DriverOrder.STOP, order(master.on(new MasterRequest.Ended(first, RESULT), later)));
@@ -114,9 +131,9 @@ class MasterTest {
         DriverId first = new DriverId(submit(master, "00000001").id(), 1);
         master.on(report(first, 1, List.of()), BEGIN);
         starts(master);
-        master.tick(BEGIN.plusMillis(1), Set.of(node(2)));
+        master.tick(BEGIN.plusMillis(1), Set.of(node(2)), (_, _) -> true);
         assertEquals(List.of(), starts(master));
-        master.tick(BEGIN.plusMillis(2), Set.of(node(1)));
+        master.tick(BEGIN.plusMillis(2), Set.of(node(1)), (_, _) -> true);
         assertEquals(2, starts(master).getFirst().driver().attempt());
     }
 
@@ -131,7 +148,7 @@ class MasterTest {
 
         Master after = new Master(stored.values(), BEGIN);
         Instant later = BEGIN.plus(Duration.ofMinutes(1));
-        after.tick(later, Set.of());
+        after.tick(later, Set.of(), (_, _) -> true);
         assertEquals(List.of(), starts(after));
         after.on(new MasterRequest.Change("ranks", JobChange.RESUME), later);
         assertEquals(new DriverId(id, 2), starts(after).getFirst().driver());
@@ -170,7 +187,7 @@ class MasterTest {
                 master.on(new MasterRequest.Workers(), BEGIN));
         master.on(new MasterRequest.Ended(one, RESULT), BEGIN);
         assertEquals(new MasterAnswer.Slots(List.of(node(1), node(2)), 2), master.on(other, BEGIN));
-        master.tick(BEGIN.plus(MasterNodes.SILENCE).plusMillis(1), Set.of());
+        master.tick(BEGIN.plus(MasterNodes.SILENCE).plusMillis(1), Set.of(), (_, _) -> true);
         assertEquals(
                 new MasterAnswer.Workers(List.of()), master.on(new MasterRequest.Workers(), BEGIN), "silent nodes");
     }
@@ -228,7 +245,7 @@ class MasterTest {
             }
             Set<NodeId> left = random.nextInt(10) == 0 ? Set.of(node(random.nextInt(4))) : Set.of();
             drivers.values().removeIf(node -> left.contains(node(node)));
-            master.tick(now, left);
+            master.tick(now, left, (_, _) -> true);
             ask(new MasterRequest.Workers());
             for (MasterEffect.Start start : List.copyOf(starting)) {
                 starting.remove(start);
@@ -331,12 +348,12 @@ class MasterTest {
         Master master = new Master(List.of(), BEGIN);
         String id = submit(master, "00000001").id();
         master.on(report(new DriverId(id, 1), 1, List.of()), BEGIN);
-        master.tick(BEGIN, Set.of(node(1)));
+        master.tick(BEGIN, Set.of(node(1)), (_, _) -> true);
         assertEquals(2, starts(master).getLast().driver().attempt());
         master.on(report(new DriverId(id, 2), 1, List.of()), BEGIN);
-        master.tick(BEGIN.plusMillis(1), Set.of());
+        master.tick(BEGIN.plusMillis(1), Set.of(), (_, _) -> true);
         assertEquals(List.of(), starts(master));
-        master.tick(BEGIN.plusMillis(2), Set.of(node(1)));
+        master.tick(BEGIN.plusMillis(2), Set.of(node(1)), (_, _) -> true);
         assertEquals(3, starts(master).getFirst().driver().attempt(), "it can be lost again");
     }
 
@@ -392,7 +409,7 @@ class MasterTest {
         Instant now = BEGIN;
         for (int i = 0; i < Master.ATTEMPTS_MAX; i++) {
             now = now.plus(Master.DRIVER_SILENCE).plusMillis(1);
-            master.tick(now, Set.of());
+            master.tick(now, Set.of(), (_, _) -> true);
         }
         assertEquals(JobState.FAILED, only(master).state());
         starts(master);
@@ -405,7 +422,7 @@ class MasterTest {
                 "one that was lost is not taken for a later one");
         for (int i = 1; i < Master.ATTEMPTS_MAX; i++) {
             now = now.plus(Master.DRIVER_SILENCE).plusMillis(1);
-            master.tick(now, Set.of());
+            master.tick(now, Set.of(), (_, _) -> true);
         }
         assertEquals(JobState.RUNNING, only(master).state(), "it has as many again");
     }

@@ -2,6 +2,7 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.Call;
 import dev.hypha.NodeId;
+import dev.hypha.Placement;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -69,6 +70,11 @@ record PlainJob(String name, StoreSettings checkpoints, boolean isEndless) imple
         @Override
         public Call<?> startDriver(DriverId driver, JobPlan plan) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Placement workers(JobPlan plan) {
+            return Placement.ANY;
         }
 
         @Override

@@ -97,8 +97,7 @@ final class ClusterPool implements WorkerPool {
         this.plan = plan;
         this.work = work;
         this.spec = spec;
-        String selector = spec.execution().selector();
-        this.placement = selector.isEmpty() ? Placement.ANY : Placement.selecting(selector);
+        this.placement = GraphKind.GRAPH.workers(new GraphPlan(spec));
         this.driver = driver;
         this.master = driver.link();
         this.run = master.id().job() + "/" + master.id().attempt();

@@ -1,6 +1,7 @@
 package dev.hypha.graph.internal.cluster;
 
 import dev.hypha.Call;
+import dev.hypha.Placement;
 import dev.hypha.jobs.internal.DriverId;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.JobKind;
@@ -16,6 +17,17 @@ public final class GraphKind implements JobKind {
     public static final GraphKind GRAPH = new GraphKind();
 
     private GraphKind() {}
+
+    /// Listed in `META-INF/services`.
+    public static final class Listed implements JobKind.Provider {
+        /// For [java.util.ServiceLoader].
+        public Listed() {}
+
+        @Override
+        public JobKind kind() {
+            return GRAPH;
+        }
+    }
 
     @Override
     public String name() {
@@ -44,6 +56,12 @@ public final class GraphKind implements JobKind {
     @Override
     public Call<?> startDriver(DriverId driver, JobPlan plan) {
         return JobFunctionsCalls.startDriver(driver, GraphPlan.spec(plan));
+    }
+
+    @Override
+    public Placement workers(JobPlan plan) {
+        String selector = GraphPlan.spec(plan).execution().selector();
+        return selector.isEmpty() ? Placement.ANY : Placement.selecting(selector);
     }
 
     @Override

@@ -64,6 +64,11 @@ public final class GraphMaster {
         }
     }
 
+    /// Whether a master leads, or nodes are about to start one.
+    public boolean isExpected() throws InterruptedException {
+        return settled().expectsMaster();
+    }
+
     /// Asks all nodes once whether they lead.
     public MasterClient.View look() throws InterruptedException {
         return client.look();
