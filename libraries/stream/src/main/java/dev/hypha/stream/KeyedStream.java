@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Events grouped by a key. One worker has all the state of a key.
 ///
@@ -73,6 +74,19 @@ public final class KeyedStream<K, T> {
     /// end. A late event sees the current row.
     public <R, O> EventStream<O> joinTable(
             String name, KeyedStream<K, R> table, Class<O> result, BiFunction<T, Optional<R>, O> join) {
+        return joinTable(name, table, _ -> false, result, join);
+    }
+
+    /// Joins each event with a table whose rows can be deleted.
+    ///
+    /// @param deletes whether an event of the table deletes the row of its key. A table without times then frees the
+    ///     key's state. One with times keeps that event, so that an older row that comes late stays deleted
+    public <R, O> EventStream<O> joinTable(
+            String name,
+            KeyedStream<K, R> table,
+            Predicate<R> deletes,
+            Class<O> result,
+            BiFunction<T, Optional<R>, O> join) {
         events.step.requireTime(name);
         KeyedStream<K, Either<T, R>> both = beside(table);
         if (!table.events.step.isTimed()) {
@@ -84,6 +98,7 @@ public final class KeyedStream<K, T> {
                 events.type.codec(),
                 table.events.type.codec(),
                 table.events.step.isTimed(),
+                Erasure.of(deletes),
                 Erasure.of(join));
         return new EventStream<>(
                 events.plan,

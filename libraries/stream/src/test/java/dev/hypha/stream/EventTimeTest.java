@@ -195,6 +195,46 @@ class EventTimeTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletedRowIsNotJoinedUntilItIsWrittenAgain(boolean isTimed) {
+        StreamProgram program = (in, out) -> {
+            Input<View> pages = in.events("pages", View.class);
+            in.events("views", View.class)
+                    .timedBy(AT, Duration.ZERO)
+                    .keyBy(PAGE)
+                    .joinTable(
+                            "owners",
+                            (isTimed ? pages.timedBy(AT, Duration.ZERO) : pages).keyBy(PAGE),
+                            row -> row.user() == 0,
+                            Long.class,
+                            (_, row) -> row.map(View::user).orElse(-1L))
+                    .to(out.sink("out"));
+        };
+        try (var job = StreamSimulation.of(program, 1)) {
+            int second = 0;
+            for (long owner : List.of(7L, 0L, 8L, 0L)) {
+                job.send("pages", View.of("/a", owner, ++second));
+                job.send("pages", View.of("/other", 1, second + 2));
+                job.send("views", View.of("/a", 0, ++second));
+                job.send("views", View.of("/none", 0, ++second));
+                job.run();
+                job.loseWorker();
+                job.run();
+            }
+            if (isTimed) {
+                job.send("pages", View.of("/a", 9, 1));
+            }
+            job.send("pages", View.of("/other", 1, 100));
+            job.send("views", View.of("/a", 0, 99));
+            job.send("views", View.of("/none", 0, 100));
+            job.run();
+            assertEquals(
+                    List.of(7L, 8L),
+                    job.received("out").stream().filter(user -> !user.equals(-1L)).toList());
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void lateEventsAreCountedAndSetAsideOnce(long seed) {
         try (var job = StreamSimulation.of(

@@ -9,6 +9,7 @@ import dev.hypha.stream.internal.data.Shape;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /// Joins events with the row of a table that was valid at their time. Events and rows wait as timers, so that they are
 /// handled in the order of their times, and rows first.
@@ -19,6 +20,7 @@ public final class TableJoinOperator extends KeyedOperator {
             Codec events,
             Codec rows,
             boolean rowsAreTimed,
+            Predicate<Object> deletes,
             BiFunction<Object, Optional<Object>, Object> join)
             implements KeyedOperator.Blueprint {
         @Override
@@ -88,9 +90,13 @@ public final class TableJoinOperator extends KeyedOperator {
         row.ifPresent(ByteReader::flag);
         long validSince = row.map(ByteReader::number).orElse(Long.MIN_VALUE);
         ByteReader in = context.reader(content);
-        if (in.flag()) {
-            in.number(); // the time
-            context.emit(definition.join.apply(definition.events.read(in), row.map(definition.rows::read)), time);
+        boolean isEvent = in.flag();
+        in.number(); // the time
+        if (isEvent) {
+            Optional<Object> valid = row.map(definition.rows::read).filter(each -> !definition.deletes.test(each));
+            context.emit(definition.join.apply(definition.events.read(in), valid), time);
+        } else if (!definition.rowsAreTimed && definition.deletes.test(definition.rows.read(in))) {
+            context.store().delete(stored);
         } else if (time >= validSince) {
             context.store().put(stored, content);
         }
