@@ -13,11 +13,21 @@ public final class Inputs {
 
     /// Declares an input. The job connects a source to its name.
     public <T> Input<T> events(String name, Class<T> type) {
-        return new Input<>(plan, plan.input(name, DataType.of(type)), DataType.of(type));
+        return events(name, DataType.of(type));
     }
 
     /// Declares an input with a source, which the job may override.
     public <T> Input<T> events(String name, Class<T> type, Source<T> source) {
+        return events(name, DataType.of(type), source);
+    }
+
+    /// Declares an input of a generic type. The job connects a source to its name.
+    public <T> Input<T> events(String name, DataType<T> type) {
+        return new Input<>(plan, plan.input(name, type), type);
+    }
+
+    /// Declares an input of a generic type with a source, which the job may override.
+    public <T> Input<T> events(String name, DataType<T> type, Source<T> source) {
         plan.sources().put(name, source);
         return events(name, type);
     }

@@ -67,6 +67,9 @@ public interface Source<T> {
         /// The position after the last emitted event, for the partitions that this worker owns.
         byte[] position();
 
+        /// Learns that a committed checkpoint has the last [#position]. The call is left out if the worker ends first.
+        default void committed() {}
+
         @Override
         default void close() throws IOException {}
     }

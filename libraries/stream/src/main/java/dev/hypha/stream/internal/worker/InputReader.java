@@ -195,6 +195,10 @@ final class InputReader implements Emitter<Object>, Closeable {
         return out.take();
     }
 
+    void committed() {
+        runner.perform(reader::committed);
+    }
+
     @Override
     public void emit(Object event) {
         runner.emit(event, 0);

@@ -50,6 +50,9 @@ public final class Worker implements AutoCloseable {
     private boolean isUnfinished;
     private long begun;
 
+    /// The checkpoint that has the positions of the inputs, until it is committed.
+    private long uncommitted = Long.MAX_VALUE;
+
     private Worker(WorkerContext context) throws IOException {
         this.context = context;
         this.state = new LoggedState(context.job().state().open());
@@ -151,6 +154,10 @@ public final class Worker implements AutoCloseable {
     public void read(Round round) {
         begun = roundState.nanos();
         roundState.round = round;
+        if (round.committed() >= uncommitted) {
+            uncommitted = Long.MAX_VALUE;
+            inputs.forEach(InputReader::committed);
+        }
         // A round that may not fire counts as unfinished, which keeps the event time of all steps where it is.
         isUnfinished = !round.pace().fires();
         if (round.pace().readMillis() > 0) {
@@ -225,6 +232,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private Callable<Checkpoint.Share> capture(long number) {
+        uncommitted = number;
         var entries = state.capture();
         var results = roundState.outboxes.stream().map(Outbox::capture).toList();
         List<byte[]> positions = inputs.stream()
