@@ -61,6 +61,8 @@
     <module>libraries/stream-rocksdb</module>
     <module>libraries/stream-console</module>
     <module>integrations/stream-kafka</module>
+    <module>integrations/stream-avro</module>
+    <module>integrations/stream-protobuf</module>
     <module>integrations/stream-jdbc</module>
     <module>cli</module>
     <module>samples</module>
@@ -108,6 +110,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.15.0</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>

@@ -223,6 +223,16 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>stream-avro</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>stream-protobuf</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>stream-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -48,6 +48,18 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>stream-avro</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>stream-protobuf</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>checkpoint-jdbc</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -17,7 +17,6 @@
 
   <properties>
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-    <kafka.version>4.4.0</kafka.version>
   </properties>
 
   <dependencies>
@@ -51,9 +50,28 @@
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For the two commands that the manual names. The broker brings all that they need. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-tools</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>testkit-cluster</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
@@ -74,6 +92,21 @@
             <HYPHA_TEST_PASSWORD>open sesame</HYPHA_TEST_PASSWORD>
           </environmentVariables>
         </configuration>
+      </plugin>
+      <!-- The tests of the formats use the broker and the registry. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

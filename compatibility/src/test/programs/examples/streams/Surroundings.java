@@ -11,7 +11,9 @@ import java.time.Instant;
 public abstract class Surroundings {
     protected StreamJob job;
     protected CheckpointStore store;
+    protected Inputs in;
     protected Outputs out;
+    protected dev.hypha.stream.kafka.KafkaCluster kafka;
     protected EventStream<String> alerts;
     protected EventStream<Count<String, Window>> counts;
     protected Windows<Window> minutes;
@@ -27,6 +29,13 @@ public abstract class Surroundings {
     public record Order(long id, long user, BigDecimal price) {}
 
     public record Customer(long id, String city) {}
+
+    /// Stands for a class that protoc has written.
+    public static final class ViewMessage {
+        public static com.google.protobuf.Descriptors.Descriptor getDescriptor() {
+            throw new UnsupportedOperationException();
+        }
+    }
 
     @Event
     public record View(String page, long user, Instant at) {}

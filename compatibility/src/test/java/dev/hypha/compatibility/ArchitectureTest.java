@@ -37,6 +37,9 @@ class ArchitectureTest {
             # Commands and screens show more of graph jobs than programs can ask for.
             graph.internal.cluster.GraphMaster: cli graph-console
 
+            # The formats with schemas share the registry's protocol, and how results fill a schema.
+            stream.kafka.internal: stream-avro stream-protobuf
+
             # Whoever starts a node connects it to the log, to beans and to telemetry.
             core.internal.logback.TaskLogAppender: cli spring-boot-starter
             core.internal.hosting.FunctionInterceptor: spring-boot-starter

@@ -79,8 +79,8 @@ public final class KeyedStream<K, T> {
 
     /// Joins each event with a table whose rows can be deleted.
     ///
-    /// @param deletes whether an event of the table deletes the row of its key. A table without times then frees the
-    ///     key's state. One with times keeps that event, so that an older row that comes late stays deleted
+    /// @param deletes whether an event of the table deletes the row of its key. A table without times then
+    ///     frees the key's state. One with times keeps that event, so that an older row stays deleted
     public <R, O> EventStream<O> joinTable(
             String name,
             KeyedStream<K, R> table,

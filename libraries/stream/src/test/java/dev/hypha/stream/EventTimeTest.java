@@ -230,7 +230,9 @@ class EventTimeTest {
             job.run();
             assertEquals(
                     List.of(7L, 8L),
-                    job.received("out").stream().filter(user -> !user.equals(-1L)).toList());
+                    job.received("out").stream()
+                            .filter(user -> !user.equals(-1L))
+                            .toList());
         }
     }
 

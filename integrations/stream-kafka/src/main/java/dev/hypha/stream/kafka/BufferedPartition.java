@@ -1,34 +1,40 @@
 package dev.hypha.stream.kafka;
 
-import dev.hypha.stream.Broken;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// The records of one partition on their way from the [Fetcher] to the worker's thread.
+/// The records of one partition on their way from the [Fetcher] to the worker's thread. The fetcher decodes them,
+/// because a format may have to wait for a schema.
 final class BufferedPartition<T> implements Source.Partition<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(BufferedPartition.class);
     private static final long BYTES_MAX = 4 << 20;
     private static final long BYTES_OF_A_RECORD = 160;
     private static final long YIELD_NANOS = 20_000;
+    private static final long RETRY_NANOS = 1_000_000_000;
 
-    /// Fetched records. `next` also lies behind the aborted records and the ends of transactions that follow them.
-    private record Batch(List<ConsumerRecord<byte[], byte[]>> records, long next, long bytes) {}
+    /// Decoded records. `next` also lies behind the aborted records and the ends of transactions that follow them.
+    private record Batch<T>(List<Consumer<Emitter<T>>> records, long next, long bytes) {}
 
     final TopicPartition key;
-    private final RecordValues<T> values;
+    private final RecordDecoder<T> decoder;
     private final Supplier<Optional<String>> obstacle;
-    private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
+    private final Queue<Batch<T>> batches = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
 
     /// The end of all records, with those of open transactions.
@@ -37,29 +43,49 @@ final class BufferedPartition<T> implements Source.Partition<T> {
     /// The end of the records that can be fetched.
     private volatile OptionalLong stableEnd = OptionalLong.empty();
 
-    /// Belongs to the fetcher.
+    /// Why the next record cannot be decoded now.
+    private volatile Optional<String> undecodable = Optional.empty();
+
+    // These belong to the fetcher.
     private long fetched;
+    private long retryAt;
 
     // These belong to the worker.
     private long next;
     private Optional<String> reason = Optional.empty();
 
-    BufferedPartition(TopicPartition key, long offset, RecordValues<T> values, Supplier<Optional<String>> obstacle) {
+    BufferedPartition(TopicPartition key, long offset, RecordDecoder<T> decoder, Supplier<Optional<String>> obstacle) {
         this.key = key;
         this.fetched = offset;
         this.next = offset;
-        this.values = values;
+        this.decoder = decoder;
         this.obstacle = obstacle;
     }
 
+    /// Adds records, up to the first that cannot be decoded now. [#fetched] then is the offset of that one.
     void add(List<ConsumerRecord<byte[], byte[]>> records, long after) {
+        List<Consumer<Emitter<T>>> decoded = new ArrayList<>(records.size());
+        Optional<String> failure = Optional.empty();
         long size = BYTES_OF_A_RECORD;
+        long reached = after;
         for (ConsumerRecord<byte[], byte[]> record : records) {
+            try {
+                decoded.add(decoder.decode(record));
+            } catch (IOException e) {
+                failure = Optional.of(String.valueOf(e.getMessage()));
+                if (!failure.equals(undecodable)) {
+                    LOG.warn("{} waits, because {}", key, failure.get());
+                }
+                retryAt = System.nanoTime() + RETRY_NANOS;
+                reached = record.offset();
+                break;
+            }
             size += BYTES_OF_A_RECORD + record.serializedKeySize() + record.serializedValueSize();
         }
         bytes.addAndGet(size);
-        batches.add(new Batch(records, after, size));
-        fetched = after;
+        batches.add(new Batch<>(decoded, reached, size));
+        fetched = reached;
+        undecodable = failure;
     }
 
     void lags(OptionalLong lag) {
@@ -70,8 +96,8 @@ final class BufferedPartition<T> implements Source.Partition<T> {
         end = offset;
     }
 
-    boolean isFull() {
-        return bytes.get() >= BYTES_MAX;
+    boolean needsPause() {
+        return bytes.get() >= BYTES_MAX || (undecodable.isPresent() && System.nanoTime() - retryAt < 0);
     }
 
     long fetched() {
@@ -94,9 +120,9 @@ final class BufferedPartition<T> implements Source.Partition<T> {
 
     @Override
     public Supply read(Emitter<T> out) {
-        Batch batch = batches.poll();
+        Batch<T> batch = batches.poll();
         if (batch != null) {
-            batch.records.forEach(record -> emit(record, out));
+            batch.records.forEach(record -> record.accept(out));
             next = batch.next;
             bytes.addAndGet(-batch.bytes);
         }
@@ -112,7 +138,7 @@ final class BufferedPartition<T> implements Source.Partition<T> {
             reason = Optional.empty();
             return Supply.MORE;
         }
-        reason = obstacle.get();
+        reason = undecodable.or(obstacle);
         OptionalLong stable = stableEnd;
         if (reason.isPresent()) {
             return Supply.UNAVAILABLE;
@@ -126,19 +152,5 @@ final class BufferedPartition<T> implements Source.Partition<T> {
                         ? "its lag is not known yet"
                         : "its next records are on their way, or behind an open transaction");
         return Supply.UNAVAILABLE;
-    }
-
-    private void emit(ConsumerRecord<byte[], byte[]> record, Emitter<T> out) {
-        T event;
-        try {
-            event = values.read(record.value());
-        } catch (IllegalArgumentException e) {
-            out.broken(Broken.of(
-                    key + ", offset " + record.offset(),
-                    String.valueOf(e.getMessage()),
-                    Objects.requireNonNullElse(record.value(), new byte[0])));
-            return;
-        }
-        out.emit(event);
     }
 }

@@ -62,7 +62,11 @@ final class ClientProperties {
     private static ConfigDef.ConfigKey definition(String name) {
         if (RESERVED.contains(name)) {
             throw new IllegalArgumentException("the job controls the property " + name + "; remove it"
-                    + (name.equals("auto.offset.reset") ? ", and use start" : ""));
+                    + switch (name) {
+                        case "auto.offset.reset" -> ", and use start";
+                        case "group.id" -> ", and use group";
+                        default -> "";
+                    });
         }
         return Stream.of(ConsumerConfig.configDef(), ProducerConfig.configDef(), AdminClientConfig.configDef())
                 .flatMap(client -> Stream.ofNullable(client.configKeys().get(name)))

@@ -45,7 +45,7 @@ record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>>
         }
         consumer.resume(consumer.paused());
         consumer.pause(current.stream()
-                .filter(BufferedPartition::isFull)
+                .filter(BufferedPartition::needsPause)
                 .map(each -> each.key)
                 .toList());
     }
@@ -58,6 +58,9 @@ record Fetcher(KafkaSource<?> source, Collection<? extends BufferedPartition<?>>
                 long next = consumer.position(partition.key);
                 if (next > partition.fetched()) {
                     partition.add(records.records(partition.key), next);
+                    if (partition.fetched() < next) {
+                        consumer.seek(partition.key, partition.fetched());
+                    }
                 }
                 partition.lags(consumer.currentLag(partition.key));
             }

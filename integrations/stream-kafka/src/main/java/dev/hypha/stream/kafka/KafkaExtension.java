@@ -29,8 +29,16 @@ public final class KafkaExtension implements StreamExtension {
     }
 
     private static Source<?> source(Options options) {
-        KafkaSource<?> source =
-                KafkaSource.of(cluster(options), options.text("topic")).values(EventFormat.of(options));
+        Formats formats = FormatOptions.of(options);
+        KafkaSource<?> source = KafkaSource.of(cluster(options), options.text("topic"))
+                .values(EventFormat.of(options))
+                .keyFormat(formats.keys())
+                .valueFormat(formats.values());
+        source = options.flag("skip-tombstones", false) ? source.skipTombstones() : source;
+        String group = options.text("group", "");
+        if (!group.isEmpty()) {
+            source = group.equalsIgnoreCase("none") ? source.withoutGroup() : source.group(group);
+        }
         String start = options.text("start", "earliest");
         if (start.equalsIgnoreCase("latest")) {
             source = source.fromLatest();
@@ -41,7 +49,10 @@ public final class KafkaExtension implements StreamExtension {
     }
 
     private static Sink<?> sink(Options options) {
+        Formats formats = FormatOptions.of(options);
         KafkaSink<?> sink = KafkaSink.into(cluster(options), options.text("topic"))
+                .keyFormat(formats.keys())
+                .valueFormat(formats.values())
                 .markersIn(options.text("marker-topic", KafkaSink.MARKERS));
         String key = options.text("key", "");
         return key.isEmpty() ? sink : sink.keyedBy(key);

@@ -14,6 +14,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -67,6 +68,8 @@ final class KafkaFailures {
             case RecordTooLargeException _, RecordBatchTooLargeException _ ->
                 Optional.of("raise the property max.request.size and the topic's max.message.bytes");
             case InvalidRecordException _ -> Optional.of("give the sink a key if the topic is compacted");
+            case InvalidTimestampException _ ->
+                Optional.of("raise the topic's message.timestamp.before.max.ms or message.timestamp.after.max.ms");
             case InvalidTopicException _, PolicyViolationException _ -> Optional.of("use another topic");
             case UnsupportedVersionException _ -> Optional.of("upgrade the brokers");
             case KafkaException _

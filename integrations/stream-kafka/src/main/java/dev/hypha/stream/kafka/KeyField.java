@@ -33,10 +33,18 @@ record KeyField(String name) {
         }
     }
 
+    /// The key that a whole value gives.
+    static byte[] ofWhole(byte[] json) throws IOException {
+        return bytes(JSON.readTree(json));
+    }
+
+    private static byte[] bytes(JsonNode key) {
+        return (key.isTextual() ? key.textValue() : key.toString()).getBytes(UTF_8);
+    }
+
     byte[] of(byte[] json) {
         try {
-            JsonNode field = JSON.readTree(json).path(name);
-            return (field.isTextual() ? field.textValue() : field.toString()).getBytes(UTF_8);
+            return bytes(JSON.readTree(json).path(name));
         } catch (IOException e) {
             throw new IllegalArgumentException("the key '" + name + "' cannot be read from a result", e);
         }

@@ -22,11 +22,15 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
     }
 
     /// Takes over a writer, and closes it if opening fails.
-    static <T> LaneTransactions<T> open(TopicWriter<T> writer, Marker marker) throws IOException {
+    static <T> LaneTransactions<T> open(TopicWriter<T> writer, Marker marker, String transactionalId)
+            throws IOException {
         LaneTransactions<T> opened = null;
-        try {
+        try (TopicAdmin admin = new TopicAdmin(writer.topic())) {
             writer.producer().initTransactions();
-            opened = new LaneTransactions<>(writer, marker, marker.read());
+            HangingTransactions hanging = HangingTransactions.find(admin, writer.topic(), transactionalId);
+            Marker.Content last = marker.read();
+            writer.offsets().putAll(hanging.settle(admin, last));
+            opened = new LaneTransactions<>(writer, marker, last.number());
             return opened;
         } catch (KafkaException e) {
             throw KafkaFailures.passing(writer.topic(), e);
@@ -54,7 +58,7 @@ final class LaneTransactions<T> implements TransactionalSink.Transactions<T> {
             writer.producer().beginTransaction();
             writer.write(results);
             // The marker goes last, because an open transaction on its topic delays other lanes that are opening.
-            writer.producer().send(marker.record(number)).get();
+            writer.producer().send(marker.record(number, writer.offsets())).get();
             writer.producer().commitTransaction();
             published = number;
         } catch (KafkaException | ExecutionException e) {

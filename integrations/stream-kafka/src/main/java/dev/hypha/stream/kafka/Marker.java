@@ -8,6 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -16,6 +20,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 
 /// The number that a lane has published last, as a record in partition 0 of a compacted topic. The offset of a consumer
 /// group could be part of a transaction too, but it expires.
@@ -28,13 +33,33 @@ record Marker(Topic topic, String lane) {
     /// Small segments are compacted soon, so there is little to read.
     private static final Map<String, String> SMALL_SEGMENTS = Map.of("segment.bytes", String.valueOf(4 << 20));
 
-    ProducerRecord<byte[], byte[]> record(long number) {
-        return new ProducerRecord<>(
+    /// A header such as `0=15,3=7`. Its name ends with the version of that form.
+    private static final String OFFSETS = "hypha.offsets.1";
+
+    private static final Pattern OFFSET = Pattern.compile("(\\d{1,9})=(\\d{1,18})");
+
+    /// What a marker says.
+    ///
+    /// @param offsets the last committed result in each partition where its transaction may hang; empty if
+    ///     the marker is that of an earlier release
+    record Content(long number, Optional<Map<Integer, Long>> offsets) {}
+
+    ProducerRecord<byte[], byte[]> record(long number, Map<Integer, Long> offsets) {
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic.name(), 0, lane.getBytes(UTF_8), Long.toString(number).getBytes(UTF_8));
+        record.headers()
+                .add(
+                        OFFSETS,
+                        new TreeMap<>(offsets)
+                                .entrySet().stream()
+                                        .map(each -> each.getKey() + "=" + each.getValue())
+                                        .collect(Collectors.joining(","))
+                                        .getBytes(UTF_8));
+        return record;
     }
 
-    /// The committed number, or 0.
-    long read() throws IOException, InterruptedException {
+    /// The committed marker; its number is 0 if there is none.
+    Content read() throws IOException, InterruptedException {
         try (TopicAdmin admin = new TopicAdmin(topic)) {
             admin.createIfMissing(COMPACT, SMALL_SEGMENTS);
             String policy = admin.setting("cleanup.policy");
@@ -49,10 +74,10 @@ record Marker(Topic topic, String lane) {
         }
     }
 
-    private long readUpTo(long end) throws IOException {
+    private Content readUpTo(long end) throws IOException {
         TopicPartition partition = topic.partition(0);
         byte[] key = lane.getBytes(UTF_8);
-        byte[] last = null;
+        ConsumerRecord<byte[], byte[]> last = null;
         // The interceptors of a sink are those of producers.
         try (KafkaConsumer<byte[], byte[]> consumer =
                 topic.cluster().property("interceptor.classes", "").consumer()) {
@@ -62,7 +87,7 @@ record Marker(Topic topic, String lane) {
             while (consumer.position(partition) < end) {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 for (ConsumerRecord<byte[], byte[]> record : records) {
-                    last = Arrays.equals(key, record.key()) ? record.value() : last;
+                    last = Arrays.equals(key, record.key()) ? record : last;
                 }
                 idle = records.nextOffsets().isEmpty() ? idle + 1 : 0;
                 if (idle == IDLE_POLLS_MAX) {
@@ -71,7 +96,20 @@ record Marker(Topic topic, String lane) {
                 }
             }
         }
-        return last == null ? 0 : number(new String(last, UTF_8));
+        return last == null || last.value() == null ? new Content(0, Optional.of(Map.of())) : content(last);
+    }
+
+    Content content(ConsumerRecord<byte[], byte[]> record) {
+        return new Content(
+                number(new String(record.value(), UTF_8)),
+                Optional.ofNullable(record.headers().lastHeader(OFFSETS))
+                        .map(Header::value)
+                        .map(bytes -> OFFSET.matcher(new String(bytes, UTF_8))
+                                .results()
+                                .collect(Collectors.toMap(
+                                        each -> Integer.valueOf(each.group(1)),
+                                        each -> Long.valueOf(each.group(2)),
+                                        Math::max))));
     }
 
     private long number(String text) {

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -19,15 +20,19 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /// Asks the brokers about a topic. An [IOException] may pass; other failures end the job.
 final class TopicAdmin implements AutoCloseable {
@@ -104,6 +109,39 @@ final class TopicAdmin implements AutoCloseable {
                         || refusal instanceof AuthorizationException -> Optional.of(refusal);
                 case null, default -> throw KafkaFailures.passing(topic, e);
             };
+        }
+    }
+
+    /// Sets the offsets of a consumer group in some partitions. Every failure is an [IOException].
+    void commit(String group, Map<Integer, Long> offsets) throws IOException, InterruptedException {
+        Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
+        offsets.forEach((number, offset) -> next.put(topic.partition(number), new OffsetAndMetadata(offset)));
+        try {
+            admin.alterConsumerGroupOffsets(group, next).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(
+                    switch (e.getCause()) {
+                        case GroupAuthorizationException _ ->
+                            "a right is missing; grant Read for that group, or set group to another one or to none";
+                        case UnknownMemberIdException _ -> "other consumers use it; set group to another one";
+                        case null -> "its coordinator does not answer";
+                        case Throwable other -> "its offsets cannot be set: " + other.getMessage();
+                    },
+                    e);
+        }
+    }
+
+    /// Asks for something that the job can do without. Empty if the user lacks the right, or the brokers the feature.
+    <V> Optional<V> ifAllowed(Function<Admin, Future<V>> question) throws IOException, InterruptedException {
+        try {
+            return Optional.of(question.apply(admin).get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        } catch (ExecutionException | TimeoutException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof AuthorizationException || cause instanceof UnsupportedVersionException) {
+                    return Optional.empty();
+                }
+            }
+            throw KafkaFailures.passing(topic, e);
         }
     }
 

@@ -21,22 +21,27 @@ import org.apache.kafka.common.IsolationLevel;
 final class TopicReader<T> implements Source.Reader<T> {
     private final KafkaSource<T> source;
     private final Source.Context<T> context;
-    private final RecordValues<T> values;
+    private final RecordDecoder<T> decoder;
     private final BrokerLiveness liveness;
     private final ClientThread surveying;
     private final ClientThread fetching;
     private final Map<Integer, BufferedPartition<T>> partitions = new ConcurrentSkipListMap<>();
+    private final Optional<GroupOffsets> group;
     private volatile Position base;
     private volatile boolean isListed;
+
+    /// The offsets of the last [#position].
+    private Map<Integer, Long> stored = Map.of();
 
     TopicReader(KafkaSource<T> source, Source.Context<T> context) {
         this.source = source;
         this.context = context;
-        this.values = new RecordValues<>(context.type(), source.format);
+        this.decoder = new RecordDecoder<>(source, context.type());
         this.liveness = new BrokerLiveness(context.silence(), System.nanoTime());
         this.base = Position.restore(context);
         this.surveying = new ClientThread(source.topic);
         this.fetching = new ClientThread(source.topic);
+        this.group = source.group.apply(context.job()).map(name -> new GroupOffsets(source.topic, name));
         surveying.start("survey", this::keepSurveying);
         fetching.start("fetch", new Fetcher(source, partitions.values()));
     }
@@ -79,7 +84,7 @@ final class TopicReader<T> implements Source.Reader<T> {
     }
 
     private BufferedPartition<T> open(int number) {
-        return new BufferedPartition<>(source.topic.partition(number), base.offset(number), values, this::obstacle);
+        return new BufferedPartition<>(source.topic.partition(number), base.offset(number), decoder, this::obstacle);
     }
 
     /// Why an empty buffer says nothing about its partition.
@@ -125,12 +130,22 @@ final class TopicReader<T> implements Source.Reader<T> {
         if (known.isKnown()) {
             partitions.forEach((number, partition) -> next.put(number, partition.next()));
         }
+        stored = next;
         return new Position(known.topicId(), known.starts(), next).bytes();
+    }
+
+    @Override
+    public void committed() {
+        // Until the topic is known to be the same, the offsets may be those of another one.
+        if (isListed) {
+            group.ifPresent(offsets -> offsets.offer(stored));
+        }
     }
 
     @Override
     public void close() {
         surveying.stop();
         fetching.stop();
+        group.ifPresent(GroupOffsets::stop);
     }
 }

@@ -1,10 +1,12 @@
 package dev.hypha.stream.kafka;
 
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -12,8 +14,10 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /// Sends results, and waits until all replicas that are in sync have them.
+///
+/// @param offsets the offset of the last result in each partition
 record TopicWriter<T>(
-        Topic topic, KafkaProducer<byte[], byte[]> producer, RecordValues<T> values, Optional<KeyField> key)
+        Topic topic, KafkaProducer<byte[], byte[]> producer, RecordEncoder<T> encoder, Map<Integer, Long> offsets)
         implements Sink.Writer<T> {
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
 
@@ -21,13 +25,27 @@ record TopicWriter<T>(
     @SuppressWarnings("FutureReturnValueIgnored") // the callback receives the failure
     public void write(Iterable<T> results) throws IOException {
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+        Map<Long, String> refused = new HashMap<>();
         try {
-            for (Iterator<T> rest = results.iterator(); rest.hasNext() && failure.get() == null; ) {
-                byte[] value = values.write(rest.next());
-                producer.send(
-                        new ProducerRecord<>(
-                                topic.name(), key.map(field -> field.of(value)).orElse(null), value),
-                        (_, failed) -> failure.compareAndSet(null, failed));
+            long position = 0;
+            for (Iterator<T> rest = results.iterator(); rest.hasNext() && failure.get() == null; position++) {
+                T result = rest.next();
+                ProducerRecord<byte[], byte[]> record;
+                try {
+                    record = encoder.encode(result);
+                } catch (IllegalArgumentException e) {
+                    refused.put(position, e.getMessage() + "; correct the sink's format");
+                    continue;
+                }
+                // The call is repeated after a refusal, so the rest is only checked.
+                if (refused.isEmpty()) {
+                    producer.send(record, (written, failed) -> {
+                        if (failed == null) {
+                            offsets.put(written.partition(), written.offset());
+                        }
+                        failure.compareAndSet(null, failed);
+                    });
+                }
             }
             producer.flush();
         } catch (KafkaException e) {
@@ -36,6 +54,8 @@ record TopicWriter<T>(
         Exception failed = failure.get();
         if (failed != null) {
             throw KafkaFailures.passing(topic, failed);
+        } else if (!refused.isEmpty()) {
+            throw new RefusedResultsException(refused);
         }
     }
 

@@ -9,29 +9,20 @@ import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.function.Function;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /// A real broker on loopback, in a JVM that can be killed. All tests share it, as it takes seconds to start.
 ///
 /// The controller has its own JVM, so that it notices the broker's absence. If both restart together, the broker may
 /// abort a transaction just as its partitions lose their leader, and then leaves it open for ever.
-final class Broker {
+final class Broker extends Brokers {
     static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
@@ -42,9 +33,7 @@ final class Broker {
 
     private static Broker shared;
 
-    final String address = "127.0.0.1:" + FreePorts.next();
     final String loginAddress = "127.0.0.1:" + FreePorts.next();
-    final KafkaCluster cluster = KafkaCluster.at(address);
     private final Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "broker");
     private final ChildJvm controller;
     private ChildJvm jvm;
@@ -74,6 +63,7 @@ final class Broker {
     }
 
     private Broker() throws IOException {
+        super("127.0.0.1:" + FreePorts.next());
         int controllerPort = FreePorts.next();
         Path settings = Files.writeString(folder.resolve("controller.properties"), """
                 process.roles=controller
@@ -103,6 +93,8 @@ final class Broker {
                 log.index.size.max.bytes=65536
                 broker.heartbeat.interval.ms=500
                 broker.session.timeout.ms=3000
+                offsets.topic.num.partitions=1
+                offsets.topic.replication.factor=1
                 transaction.state.log.num.partitions=1
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
@@ -112,7 +104,7 @@ final class Broker {
                 address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500, RIGHTS));
     }
 
-    private static ChildJvm server(Path settings) throws IOException {
+    static ChildJvm server(Path settings) throws IOException {
         return JvmCommand.of(Broker.class, settings.toString())
                 .options("-Xmx768m")
                 .start();
@@ -140,12 +132,6 @@ final class Broker {
         jvm.close();
     }
 
-    <V> V ask(Function<Admin, Future<V>> question) throws Exception {
-        try (Admin admin = cluster.admin()) {
-            return question.apply(admin).get();
-        }
-    }
-
     String topic(int partitions) throws Exception {
         return create("t" + UUID.randomUUID(), partitions);
     }
@@ -165,56 +151,5 @@ final class Broker {
 
     static ProducerRecord<byte[], byte[]> record(String topic, int partition, View view) {
         return new ProducerRecord<>(topic, partition, null, new EventJson<>(DataType.of(View.class)).write(view));
-    }
-
-    void send(String topic, int partition, List<View> views) throws Exception {
-        try (var producer = cluster.producer(Map.of())) {
-            for (var sent : views.stream()
-                    .map(view -> producer.send(record(topic, partition, view)))
-                    .toList()) {
-                sent.get();
-            }
-        }
-    }
-
-    /// A producer in an open transaction.
-    KafkaProducer<byte[], byte[]> transaction() {
-        var producer =
-                cluster.producer(Map.of("transactional.id", UUID.randomUUID().toString()));
-        producer.initTransactions();
-        producer.beginTransaction();
-        return producer;
-    }
-
-    /// Reads all that was written so far. With `read_committed`, it waits for open transactions.
-    List<ConsumerRecord<byte[], byte[]>> records(String topic, String isolation) {
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        try (var ends = consumer("read_uncommitted");
-                var reader = consumer(isolation)) {
-            reader.assign(ends.partitionsFor(topic).stream()
-                    .map(each -> new TopicPartition(topic, each.partition()))
-                    .toList());
-            reader.seekToBeginning(reader.assignment());
-            ends.endOffsets(reader.assignment()).forEach((partition, end) -> {
-                while (reader.position(partition) < end) {
-                    reader.poll(Duration.ofMillis(50)).forEach(records::add);
-                }
-            });
-        }
-        return records;
-    }
-
-    private KafkaConsumer<byte[], byte[]> consumer(String isolation) {
-        return new KafkaConsumer<>(
-                Map.of("bootstrap.servers", address, "isolation.level", isolation, "fetch.max.wait.ms", 20),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
-    }
-
-    List<View> committed(String topic) {
-        EventJson<View> json = new EventJson<>(DataType.of(View.class));
-        return records(topic, "read_committed").stream()
-                .map(each -> json.read(each.value(), 0, each.value().length))
-                .toList();
     }
 }

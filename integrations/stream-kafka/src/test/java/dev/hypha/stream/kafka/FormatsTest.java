@@ -2,21 +2,31 @@ package dev.hypha.stream.kafka;
 
 import static dev.hypha.stream.Bags.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.Source;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.header.Header;
 import org.junit.jupiter.api.Test;
 
 class FormatsTest {
@@ -54,11 +64,53 @@ class FormatsTest {
     }
 
     @Test
-    void textsAndBytesAreNotJson() {
-        RecordValues<String> texts = new RecordValues<>(DataType.of(String.class));
-        RecordValues<byte[]> bytes = new RecordValues<>(DataType.of(byte[].class));
-        assertEquals("22c3bc", HexFormat.of().formatHex(bytes.write(bytes.read(texts.write("\"ü")))));
+    void theOffsetsOfAMarkerKeepTheirStoredForm() {
+        Marker marker = new Marker(new Topic(KafkaCluster.at("localhost:1"), "markers"), "lane");
+        Header written = marker.record(4, Map.of(3, 7L, 0, 15L)).headers().toArray()[0];
+        assertEquals("hypha.offsets.1 0=15,3=7", written.key() + " " + new String(written.value(), UTF_8));
+        var stored = new ConsumerRecord<>("markers", 0, 0, "lane".getBytes(UTF_8), "4".getBytes(UTF_8));
+        assertEquals(new Marker.Content(4, Optional.empty()), marker.content(stored));
+        stored.headers().add(written);
+        assertEquals(new Marker.Content(4, Optional.of(Map.of(0, 15L, 3, 7L))), marker.content(stored));
+    }
+
+    @Test
+    void textsAndBytesAreNotJson() throws IOException {
+        var texts = PlainFormat.VALUES.reader(DataType.of(String.class), EventFormat.DEFAULT);
+        byte[] written =
+                PlainFormat.VALUES.writer(DataType.of(String.class), "").write("\"ü");
+        assertEquals("22c3bc", HexFormat.of().formatHex(written));
+        DataType<byte[]> raw = DataType.of(byte[].class);
+        assertArrayEquals(
+                written, PlainFormat.VALUES.reader(raw, EventFormat.DEFAULT).read(written));
+        assertArrayEquals(written, PlainFormat.VALUES.writer(raw, "").write(written));
         assertEquals("\"ü", texts.read("\"ü".getBytes(UTF_8)));
         assertThrows(IllegalArgumentException.class, () -> texts.read(new byte[] {-1}));
+    }
+
+    @Test
+    void keysAreWrittenAsKeyedByWritesThemAndReadBack() throws IOException {
+        assertKey("00000000-0000-0001-0000-000000000002", UUID.class, new UUID(1, 2));
+        assertKey("MONDAY", DayOfWeek.class, DayOfWeek.MONDAY);
+        assertKey("1970-01-01T00:00:00Z", Instant.class, Instant.EPOCH);
+        assertKey("-7", Long.class, -7L);
+        assertKey("1.50", BigDecimal.class, new BigDecimal("1.50"));
+        assertKey("{\"page\":\"/\",\"user\":1,\"at\":\"1970-01-01T00:00:00Z\"}", View.class, View.of("/", 1, 0));
+    }
+
+    private static <K> void assertKey(String text, Class<K> type, K key) throws IOException {
+        byte[] written = PlainFormat.KEYS.writer(DataType.of(type), "").write(key);
+        assertEquals(text, new String(written, UTF_8));
+        assertEquals(
+                key,
+                PlainFormat.KEYS.reader(DataType.of(type), EventFormat.DEFAULT).read(written));
+    }
+
+    @Test
+    void theBytesOfARegistryAreRecognizedWhereJsonIsExpected() {
+        var views = PlainFormat.VALUES.reader(DataType.of(View.class), EventFormat.DEFAULT);
+        assertContains(
+                "need a value-format",
+                assertThrows(IllegalArgumentException.class, () -> views.read(new byte[] {0, 0, 0, 0, 7, 2})));
     }
 }

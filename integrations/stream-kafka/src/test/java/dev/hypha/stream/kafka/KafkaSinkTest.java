@@ -50,7 +50,7 @@ class KafkaSinkTest extends TransactionalSinkContract {
     void aMarkerBehindAnotherOpenTransactionIsFound() throws Exception {
         try (var lane = sink().openTransactions(context(0));
                 var other = broker.transaction()) {
-            other.send(new Marker(new Topic(broker.cluster, KafkaSink.MARKERS), "other").record(1))
+            other.send(new Marker(new Topic(broker.cluster, KafkaSink.MARKERS), "other").record(1, Map.of()))
                     .get();
             lane.publish(7, Jobs.views(0, 1));
             var found = new FutureTask<>(() -> {

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,7 +66,7 @@ class KafkaSourceTest {
     }
 
     @Test
-    void anyNumberOfWorkersContinuesWithoutAConsumerGroup() throws Exception {
+    void anyNumberOfWorkersContinuesAtTheCheckpoint() throws Exception {
         int total = 0;
         for (int workers : List.of(2, 3, 1)) {
             broker.send(topic, 0, Jobs.views(total, total + 10));
@@ -74,9 +75,23 @@ class KafkaSourceTest {
             copyUntil(workers, total);
         }
         assertSameBag(Jobs.views(0, total), received, "");
-        assertEquals(0, broker.ask(admin -> admin.listGroups().all()).size());
         source = KafkaSource.of(broker.cluster, "another");
         assertContains("HYP-STREAM-003", assertThrows(StreamException.class, copy()::start));
+    }
+
+    @Test
+    void aGroupShowsTheCheckpointedOffsetsButIsNeverRead() throws Exception {
+        source = source.group(topic);
+        broker.send(topic, 0, Jobs.views(0, 3));
+        try (RunningStream job = copy().workers(2).start()) {
+            Jobs.await(job, () -> broker.offsets(topic, topic).equals(Map.of(0, 3L, 1, 0L)));
+        }
+        broker.send(topic, 0, Jobs.views(3, 5));
+        broker.ask(admin -> admin.alterConsumerGroupOffsets(
+                        topic, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(5)))
+                .all());
+        copyUntil(1, 5);
+        assertEquals(Jobs.views(0, 5), List.copyOf(received));
     }
 
     @Test

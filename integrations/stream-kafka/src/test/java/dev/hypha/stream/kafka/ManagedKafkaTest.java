@@ -6,18 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.RunningStream;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.Sink;
-import dev.hypha.testkit.internal.Await;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +34,6 @@ import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,13 +64,7 @@ class ManagedKafkaTest {
     void eachMissingRightIsNamedAndThoseOfTheManualAreEnough() throws Exception {
         Broker broker = Broker.running();
         String topic = broker.topic(1);
-        KafkaCluster guest = KafkaCluster.at(broker.loginAddress)
-                .property("security.protocol", "SASL_PLAINTEXT")
-                .property("sasl.mechanism", "PLAIN")
-                .secretFile(
-                        "sasl.jaas.config",
-                        Files.writeString(folder.resolve("login"), Broker.LOGIN + "username=guest password=please;"));
-        KafkaSink<View> sink = KafkaSink.<View>into(guest, topic).markersIn("guest-markers");
+        KafkaSink<View> sink = KafkaSink.<View>into(guest(), topic).markersIn("guest-markers");
         assertRefused("Describe and Write for a sink's", sink);
         grant(ResourceType.TOPIC, topic, "Describe", "Write");
         assertRefused("the transactional ids that begin with 'hypha.'", sink);
@@ -88,22 +78,47 @@ class ManagedKafkaTest {
         assertEquals(Jobs.views(0, 1), broker.committed(topic));
     }
 
+    private KafkaCluster guest() throws Exception {
+        return KafkaCluster.at(Broker.running().loginAddress)
+                .property("security.protocol", "SASL_PLAINTEXT")
+                .property("sasl.mechanism", "PLAIN")
+                .secretFile(
+                        "sasl.jaas.config",
+                        Files.writeString(folder.resolve("login"), Broker.LOGIN + "username=guest password=please;"));
+    }
+
+    @Test
+    void aMissingRightForTheGroupIsOnlyAWarning() throws Exception {
+        Broker broker = Broker.running();
+        String topic = broker.topic(1);
+        grant(ResourceType.TOPIC, topic, "Describe", "Read");
+        Queue<View> received = new ConcurrentLinkedQueue<>();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try (RunningStream job = StreamJob.of(Jobs.COPY)
+                .named("guests")
+                .source("in", KafkaSource.of(guest(), topic))
+                .sink("out", Jobs.into(received))
+                .workers(1)
+                .atLeastOnce(new MemoryCheckpointStore(), Duration.ofMillis(100))
+                .start()) {
+            Jobs.await(job, () -> log.toString(UTF_8).contains("grant Read for that group"));
+            broker.send(topic, 0, Jobs.views(0, 2));
+            Jobs.await(job, () -> received.size() == 2);
+            grant(ResourceType.GROUP, "hypha.guests", "Read");
+            Jobs.await(job, () -> broker.offsets("hypha.guests", topic).equals(Map.of(0, 2L)));
+        } finally {
+            System.setErr(before);
+        }
+    }
+
     private static void assertRefused(String expected, KafkaSink<View> sink) {
         assertContains(expected, assertThrows(StreamException.class, () -> sink.openTransactions(LANE)));
     }
 
     private static void grant(ResourceType type, String prefix, String... rights) throws Exception {
-        List<AclBinding> bindings = Stream.of(rights)
-                .map(right -> AclOperation.fromString(right.replace("Configs", "_configs")))
-                .map(right -> new AclBinding(
-                        new ResourcePattern(type, prefix, PatternType.PREFIXED),
-                        new AccessControlEntry("User:guest", "*", right, AclPermissionType.ALLOW)))
-                .toList();
-        Broker broker = Broker.running();
-        broker.ask(admin -> admin.createAcls(bindings).all());
-        Await.until(() -> broker.ask(
-                        admin -> admin.describeAcls(AclBindingFilter.ANY).values())
-                .containsAll(bindings));
+        Broker.running().grant("guest", type, prefix, rights);
     }
 
     /// Passes records on as code for Kafka 3 does.

@@ -25,6 +25,7 @@ class SettingsTest {
                 "servers: '127.0.0.1:1, [::1]:2', start: Latest, accept_loss: yes",
                 "servers: ['kafka.invalid:1'], properties: {security: {protocol: SSL}, fetch.min.bytes: 5}",
                 "servers: 'localhost:1', properties: {ssl.enabled.protocols: [TLSv1.2, TLSv1.3]}",
+                "servers: 'localhost:1', group: none, skip-tombstones: yes, value-format: JSON",
                 "servers: 'localhost:1', secret-variables: {ssl.key.password: ONLY_SET_ON_NODES}"
             })
     void aJobFileIsCheckedWithoutABroker(String source) {
@@ -55,6 +56,14 @@ class SettingsTest {
             secret-files: {client.id: id.txt}                 | cannot be a secret
             secret-variables: {ssl.key.password: open sesame} | name of an environment variable
             key: site                                         | [page, user, at]
+            properties: {group.id: mine}                      | and use group
+            value-format: avro                                | sinks.out.value-format.type must be json, was 'avro'
+            key-format: {type: json, schema: a}               | key-format.schema is an unknown key
+            registry: 'http://localhost:1'                    | is only for a value-format
+            registry: 'http://schemas.invalid'                | use https, or set plaintext
+            registry: 'https://ali:sesame@localhost'          | without a login
+            registry: localhost                               | needs an address such as
+            registry: {url: 'http://localhost', login-variable: 'ali:sesame'} | name of an environment variable
             marker-topic: b                                   | different topics
             """)
     void aWrongSinkIsRefused(String sink, String expected) {

@@ -1,4 +1,4 @@
-/// What Kafka's connector declares to a node. It is not an API.
+/// What Kafka's connector declares to a node, and shares with the formats that have schemas. It is not an API.
 @NullMarked
 package dev.hypha.stream.kafka.internal;
 

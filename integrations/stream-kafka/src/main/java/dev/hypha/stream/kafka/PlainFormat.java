@@ -1,0 +1,63 @@
+package dev.hypha.stream.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.spi.EventJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+
+/// The formats without a schema: `byte[]` as it is, `String` as UTF-8, and all else as JSON.
+enum PlainFormat implements KafkaFormat {
+    VALUES,
+
+    /// Also leaves out the quotes around what JSON writes as a text, such as a `UUID`.
+    KEYS;
+
+    @Override
+    @SuppressWarnings("unchecked") // raw is the class of V
+    public <V> Reader<V> reader(DataType<V> type, EventFormat fields) {
+        EventJson<V> json = new EventJson<>(type, fields);
+        if (type.raw() == byte[].class) {
+            return bytes -> (V) bytes;
+        } else if (type.raw() == String.class) {
+            return bytes -> (V) text(bytes);
+        }
+        return bytes -> {
+            try {
+                return json.read(bytes, 0, bytes.length);
+            } catch (IllegalArgumentException e) {
+                if (bytes.length > Integer.BYTES && bytes[0] == 0) {
+                    throw new IllegalArgumentException(
+                            "it is not JSON, and begins with a zero as the formats of a schema registry do, which need "
+                                    + (this == KEYS ? "a key-format" : "a value-format"),
+                            e);
+                } else if (this == VALUES || type.raw().isRecord()) {
+                    throw e;
+                }
+                byte[] quoted = new TextNode(text(bytes)).toString().getBytes(UTF_8);
+                return json.read(quoted, 0, quoted.length);
+            }
+        };
+    }
+
+    private static String text(byte[] bytes) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("it is not UTF-8", e);
+        }
+    }
+
+    @Override
+    public <V> Writer<V> writer(DataType<V> type, String subject) {
+        EventJson<V> json = new EventJson<>(type);
+        return value -> switch (value) {
+            case byte[] bytes -> bytes;
+            case String text -> text.getBytes(UTF_8);
+            default -> this == KEYS ? KeyField.ofWhole(json.write(value)) : json.write(value);
+        };
+    }
+}
