@@ -41,6 +41,9 @@ class ArchitectureTest {
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli
 
+            # The formats with schemas share the registry's protocol, and how results fill a schema.
+            stream.kafka.internal: stream-avro stream-protobuf
+
             # Whoever starts a node connects it to the log, to beans and to telemetry.
             core.internal.logback.TaskLogAppender: cli spring-boot-starter
             core.internal.hosting.FunctionInterceptor: spring-boot-starter
