@@ -45,6 +45,8 @@
     <module>observability</module>
     <module>testkit-cluster</module>
     <module>integrations/coordination-ratis</module>
+    <module>integrations/coordination-etcd</module>
+    <module>integrations/coordination-redis</module>
     <module>integrations/observability-prometheus</module>
     <module>integrations/observability-sdk</module>
     <module>integrations/observability-micrometer</module>

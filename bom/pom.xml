@@ -193,6 +193,16 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>coordination-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>coordination-redis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>rollout</artifactId>
         <version>${project.version}</version>
       </dependency>

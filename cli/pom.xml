@@ -126,6 +126,18 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>coordination-etcd</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>coordination-redis</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>rollout</artifactId>
       <version>${project.version}</version>
     </dependency>

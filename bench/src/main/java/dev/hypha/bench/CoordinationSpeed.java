@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /// Compares coordination with bare Ratis, etcd and one-way calls. Hypha and Ratis each have three servers and a
@@ -38,6 +39,7 @@ public final class CoordinationSpeed {
 
     public static void main(String[] arguments) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
+        System.setProperty("http.maxConnections", "64");
         singleNode();
         try (RaftNodes nodes = new RaftNodes();
                 ClusterRuntime client = ClusterRuntime.builder()
@@ -103,9 +105,29 @@ public final class CoordinationSpeed {
         try (Etcd etcd = new Etcd()) {
             if (etcd.start(nodes.folder())) {
                 InTurns.compare("lock and release / etcd", 1, lock, etcd::lockAndUnlock);
+                onEtcd(etcd);
             } else {
                 System.out.println("etcd is not installed, so that comparison is skipped");
             }
+        }
+    }
+
+    /// A client writes through one worker whose log is in etcd.
+    private static void onEtcd(Etcd etcd) throws Exception {
+        try (ClusterRuntime worker = ClusterRuntime.builder()
+                        .node("on-etcd")
+                        .listen("tcp://127.0.0.1:0")
+                        .coordination(Map.of("algorithm", "etcd", "etcd.endpoints", etcd.leader()))
+                        .start();
+                ClusterRuntime client = ClusterRuntime.builder()
+                        .client()
+                        .peers(worker.endpoint().stream().toList())
+                        .start()) {
+            Registers<String> registers = Coordination.of(client).within(MINUTE).registers("bench", String.class);
+            InTurns.Action write = () -> registers.put("key", VALUE);
+            InTurns.compare("(warm-up)", 8, write, () -> etcd.transact(VALUE));
+            InTurns.compare("write on etcd / bare transaction", 1, write, () -> etcd.transact(VALUE));
+            InTurns.compare("64 writers on etcd / bare transactions", 64, write, () -> etcd.transact(VALUE));
         }
     }
 

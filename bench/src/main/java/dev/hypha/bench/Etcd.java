@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Three etcd processes, and the lock service of their leader through its JSON gateway.
+/// Three etcd processes, and the locks and transactions of their leader through its JSON gateway.
 final class Etcd implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -59,6 +60,22 @@ final class Etcd implements AutoCloseable {
         return true;
     }
 
+    String leader() {
+        return leader;
+    }
+
+    /// The least that a fenced write needs: one comparison and one put.
+    void transact(String value) throws IOException {
+        JsonNode unusedAnswer = post(
+                leader + "/v3/kv/txn",
+                Map.of(
+                        "compare", List.of(Map.of("key", "ZmVuY2U=", "target", "CREATE", "create_revision", 0)),
+                        "success",
+                                List.of(Map.of(
+                                        "request_put",
+                                        Map.of("key", "a2V5", "value", value.getBytes(StandardCharsets.UTF_8))))));
+    }
+
     void lockAndUnlock() throws IOException {
         String key = post(leader + "/v3/lock/lock", Map.of("name", "bG9jaw==", "lease", lease))
                 .path("key")
@@ -66,7 +83,7 @@ final class Etcd implements AutoCloseable {
         JsonNode unusedAnswer = post(leader + "/v3/lock/unlock", Map.of("key", key));
     }
 
-    private static JsonNode post(String url, Map<String, String> body) throws IOException {
+    private static JsonNode post(String url, Map<String, ?> body) throws IOException {
         URLConnection connection = URI.create(url).toURL().openConnection();
         connection.setDoOutput(true);
         connection.getOutputStream().write(JSON.writeValueAsBytes(body));

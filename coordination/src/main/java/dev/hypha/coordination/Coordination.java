@@ -194,7 +194,8 @@ public interface Coordination {
     /// progress. The node takes part again only with an empty folder.
     ///
     /// @param node a member, which may already be gone
-    /// @throws IllegalArgumentException if the node is not a member, or is the last one
+    /// @throws IllegalArgumentException if the node is not a member or is the last one, or the state is in etcd or
+    Redis
     void retire(NodeId node) throws InterruptedException;
 
     /// Makes a member the leader of a group, until the next election.

@@ -12,10 +12,11 @@ import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Versioned;
+import dev.hypha.samples.workers.CoordinatedWorkers;
 import dev.hypha.samples.workers.QuietLog;
-import dev.hypha.samples.workers.RaftWorkers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Three processes add to one counter under a lock, while the holder is paused or killed again and again.
@@ -65,16 +66,24 @@ final class Locks {
     }
 
     public static void main(String[] arguments) throws Exception {
-        boolean fenced = arguments.length == 0;
-        if (!fenced && !List.of(arguments).equals(List.of("--unfenced"))) {
-            System.out.println("Usage: hypha sample locks [--unfenced]");
-            System.exit(arguments[0].matches("-h|--help") ? 0 : 2);
+        List<String> rest = new ArrayList<>(List.of(arguments));
+        boolean fenced = !rest.remove("--unfenced");
+        boolean onEtcd = rest.size() == 2 && rest.getFirst().equals("--etcd");
+        if (!onEtcd && !rest.isEmpty()) {
+            System.out.println("Usage: hypha sample locks [--unfenced] [--etcd http://127.0.0.1:2379]");
+            System.exit(rest.getFirst().matches("-h|--help") ? 0 : 2);
         }
         QuietLog.errors();
-        System.out.println("Starting three nodes with Raft ...");
+        System.out.println(
+                "Starting three nodes " + (onEtcd ? "on etcd, with keys below hypha-sample/" : "with Raft") + " ...");
         int reached;
-        try (RaftWorkers workers = RaftWorkers.start("locks", NODES)) {
+        try (CoordinatedWorkers workers = onEtcd
+                ? CoordinatedWorkers.withEtcd("locks", NODES, rest.getLast())
+                : CoordinatedWorkers.withRaft("locks", NODES)) {
             reached = run(workers, fenced);
+        } catch (CoordinationException e) {
+            System.out.println(e.getMessage());
+            reached = 0;
         }
         System.out.println("expected " + NODES * EACH + ", reached " + reached);
         if (reached != NODES * EACH) {
@@ -82,9 +91,14 @@ final class Locks {
         }
     }
 
-    private static int run(RaftWorkers workers, boolean fenced) throws IOException, InterruptedException {
+    private static int run(CoordinatedWorkers workers, boolean fenced) throws IOException, InterruptedException {
         Coordination coordination = Coordination.of(workers.client()).within(PATIENCE);
         Registers<Integer> counts = coordination.registers("sample", Integer.class);
+        // An etcd keeps the counts of an earlier run.
+        Coordination.of(workers.client())
+                .within(Duration.ofSeconds(30))
+                .registers("sample", Integer.class)
+                .deleteAll("");
         List<JoinHandle<Integer>> counters = workers.names().stream()
                 .map(name -> workers.client()
                         .spawn(LocksCalls.count(name, fenced)

@@ -17,6 +17,7 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.server.ClusterServer;
 import dev.hypha.coordination.internal.server.CoordinationSettings;
 import dev.hypha.coordination.internal.server.Server;
+import dev.hypha.coordination.internal.server.SharedStoreServer;
 import dev.hypha.coordination.internal.server.SingleServer;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.core.NodeService;
@@ -92,7 +93,8 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
             server = Optional.of(
                     settings.algorithm().equals("single")
                             ? new SingleServer(exchange)
-                            : new ClusterServer(node, exchange, directory));
+                            : SharedStoreServer.of(node, exchange, directory)
+                                    .orElseGet(() -> new ClusterServer(node, exchange, directory)));
         }
         router = new Router(
                 exchange,

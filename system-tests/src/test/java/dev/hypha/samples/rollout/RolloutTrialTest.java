@@ -16,7 +16,7 @@ import dev.hypha.rollout.RolloutEvent;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.rollout.spi.Stage;
-import dev.hypha.samples.workers.RaftWorkers;
+import dev.hypha.samples.workers.CoordinatedWorkers;
 import dev.hypha.samples.workers.WorkerProcess;
 import dev.hypha.system.SampleJvms;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class RolloutTrialTest {
     private static final boolean FULL = Boolean.getBoolean("hypha.trial");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private RaftWorkers workers;
+    private CoordinatedWorkers workers;
     private Coordination coordination;
     private Rollouts rollouts;
     private Path root;
@@ -66,7 +66,7 @@ class RolloutTrialTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         root = temporary;
-        workers = RaftWorkers.start(
+        workers = CoordinatedWorkers.withRaft(
                 "trial",
                 3,
                 "checkpoint.store=file",

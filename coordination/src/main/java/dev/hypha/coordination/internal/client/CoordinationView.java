@@ -20,6 +20,7 @@ import dev.hypha.coordination.Write;
 import dev.hypha.coordination.WriteId;
 import dev.hypha.coordination.internal.json.Json;
 import dev.hypha.coordination.internal.net.Background;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
@@ -236,6 +237,13 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
         List<Reply.Report> reports = reports();
         Set<String> members = new TreeSet<>();
         for (Reply.Report report : reports) {
+            if (report.candidacy()
+                    .bootstrap()
+                    .filter(BootstrapConfig::usesSharedStore)
+                    .isPresent()) {
+                throw new IllegalArgumentException("with " + report.algorithm() + ", node " + retiring
+                        + " has no state of its own, and need not retire; stop it");
+            }
             members.add(report.member());
             report.replicas()
                     .values()

@@ -276,7 +276,7 @@ public final class Router {
             if (session != null && attempts > 0) {
                 return "no leader of group " + session.group + " answered" + within
                         + String.join("; ", troubles.values())
-                        + ". A majority of its members must run; see 'hypha coordination status'"
+                        + ". A majority of its members, or their etcd or Redis, must run; see 'hypha coordination status'"
                         + (action instanceof Request.Propose ? ". The change may still take effect" : "");
             }
             return "coordination was not available" + within

@@ -3,6 +3,7 @@ package dev.hypha.coordination.internal.client;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.coordination.Topology;
+import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.spi.EngineContext;
@@ -97,7 +98,12 @@ final class Topologies {
                     digest.index(),
                     digest.digest()));
         }
-        if (leader.isEmpty()) {
+        if (leader.isEmpty()
+                && reports.values().stream()
+                        .flatMap(report -> report.candidacy().bootstrap().stream())
+                        .anyMatch(BootstrapConfig::usesSharedStore)) {
+            problems.add("group " + number + " has no leader; it needs a node that reaches the store");
+        } else if (leader.isEmpty()) {
             problems.add("group " + number + " has no leader; it needs a majority of "
                     + (infos.isEmpty()
                             ? "its members"

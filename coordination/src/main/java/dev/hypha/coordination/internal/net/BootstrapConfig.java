@@ -7,4 +7,9 @@ import java.util.List;
 /// @param id a random number that tells clusters apart
 /// @param founders the ids of the first members; the first one has proposed the bootstrap config
 /// @param groups the first members of each group
-public record BootstrapConfig(long id, List<String> founders, List<List<String>> groups) {}
+public record BootstrapConfig(long id, List<String> founders, List<List<String>> groups) {
+    /// Whether the logs are in a shared store, so that groups have no fixed members.
+    public boolean usesSharedStore() {
+        return founders.isEmpty();
+    }
+}

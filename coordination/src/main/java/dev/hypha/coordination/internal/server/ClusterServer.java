@@ -89,7 +89,7 @@ public final class ClusterServer implements Server {
         }
         address = engine.address();
         replicas = new Replicas(folder, engine, exchange);
-        reports = new MemberReports(directory, node.runtime(), engine);
+        reports = new MemberReports(directory, node.runtime(), engine::locate);
         rebalancer = new GroupRebalancer(settings, replicas, reports);
         operatorOrders = new OperatorOrders(reports, exchange);
         founding = new Founding(replicas.member(), settings.members(), settings.expected(), this::draftFor);
@@ -116,7 +116,7 @@ public final class ClusterServer implements Server {
 
     @Override
     public void start(Coordination coordination) {
-        GroupMetrics.register(metrics, replicas, reports);
+        GroupMetrics.register(metrics, replicas.open(), replicas::withdrawals, reports);
         threads.execute(() -> repeat(this::follow));
         threads.execute(() -> repeat(() -> rebalancer.round(coordination)));
     }
@@ -251,11 +251,7 @@ public final class ClusterServer implements Server {
             return hosted.handle(action);
         }
         long begun = System.nanoTime();
-        return hosted.handle(action).whenComplete((reply, _) -> {
-            if (reply instanceof Reply.Decided) {
-                metrics.record("hypha.coordination.commit.duration", (System.nanoTime() - begun) / 1e9);
-            }
-        });
+        return hosted.handle(action).whenComplete((reply, _) -> GroupMetrics.recordCommit(metrics, reply, begun));
     }
 
     private boolean belongsTo(int group, Request.Action action) {

@@ -6,7 +6,6 @@ import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
-import dev.hypha.coordination.spi.ConsensusEngine;
 import dev.hypha.coordination.spi.EngineContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,23 +15,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /// The latest report of each member, including this one. Thread safe.
 final class MemberReports {
     private final Directory directory;
     private final DistributedRuntime runtime;
-    private final ConsensusEngine engine;
+    private final BiConsumer<String, String> addresses;
     private final Map<NodeId, Reply.Report> reports = new ConcurrentHashMap<>();
     private final Map<String, Long> missedSince = new ConcurrentHashMap<>();
 
-    MemberReports(Directory directory, DistributedRuntime runtime, ConsensusEngine engine) {
+    /// Creates it without reports.
+    ///
+    /// @param addresses gets each member with the address of its engine
+    MemberReports(Directory directory, DistributedRuntime runtime, BiConsumer<String, String> addresses) {
         this.directory = directory;
         this.runtime = runtime;
-        this.engine = engine;
+        this.addresses = addresses;
     }
 
-    /// Asks all members, including this one, and passes their addresses to the engine. Returns whether all
+    /// Asks all members, including this one, and passes their addresses on. Returns whether all
     /// connected nodes have answered.
     boolean refresh() throws InterruptedException {
         Map<NodeId, CompletableFuture<Reply>> asked = directory.survey();
@@ -48,7 +51,7 @@ final class MemberReports {
                 && EngineContext.nodeOf(report.member()).equals(node)) {
             reports.put(node, report);
             missedSince.remove(report.member());
-            engine.locate(report.member(), report.address());
+            addresses.accept(report.member(), report.address());
             return true;
         }
         reports.remove(node);

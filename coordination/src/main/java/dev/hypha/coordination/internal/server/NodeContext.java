@@ -27,7 +27,7 @@ record NodeContext(String member, Optional<Path> engineFolder, CoordinationSetti
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 "HYP-CONF-004 coordination.algorithm is '" + configured.algorithm()
-                                        + "', but no such engine is on the class path; use none, single, or raft with dev.hypha:coordination-ratis"))
+                                        + "', but no such engine is on the class path; use none, single, or raft, etcd or redis with dev.hypha:coordination-ratis, -etcd or -redis"))
                 .start(this);
     }
 

@@ -120,8 +120,10 @@ final class ReplaceNodes implements Step {
     }
 
     private void drain(String process, StepContext context) throws InterruptedException {
-        for (Topology.GroupInfo group : Coordination.of(runtime).topology().groups()) {
-            if (group.replicas().size() == 1 && group.leader().equals(Optional.of(node(process)))) {
+        Topology topology = Coordination.of(runtime).topology();
+        boolean isOnNodes = !Set.of("etcd", "redis").contains(topology.algorithm());
+        for (Topology.GroupInfo group : topology.groups()) {
+            if (isOnNodes && group.replicas().size() == 1 && group.leader().equals(Optional.of(node(process)))) {
                 throw new IllegalStateException("node " + node(process)
                         + " has the only copy of coordination's state; leave it out, or use Raft on three nodes");
             }

@@ -9,18 +9,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Worker processes that keep their coordination by Raft in a temporary folder, and a client of them.
-public final class RaftWorkers implements AutoCloseable {
+/// Worker processes that share their coordination, and a client of them.
+public final class CoordinatedWorkers implements AutoCloseable {
     private final Workers workers;
     private final List<String> settings;
+    private final boolean hasFolders;
     private final Path folder;
     private final ClusterRuntime client;
 
-    private RaftWorkers(String cluster, int count, List<String> more) throws IOException, InterruptedException {
+    private CoordinatedWorkers(String cluster, int count, List<String> settings, boolean hasFolders)
+            throws IOException, InterruptedException {
         this.workers = Workers.of(WorkerMain.class, cluster);
-        this.settings = new ArrayList<>(more);
-        settings.addAll(List.of(
-                "coordination.algorithm=raft", "coordination.expect=" + count, "coordination.election-timeout=500ms"));
+        this.settings = settings;
+        this.hasFolders = hasFolders;
         this.folder = Files.createTempDirectory("hypha-" + cluster);
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         for (int i = 1; i <= count; i++) {
@@ -37,19 +38,35 @@ public final class RaftWorkers implements AutoCloseable {
                 .start();
     }
 
-    /// Starts the workers, and connects to them.
+    /// Starts workers that keep their state by Raft in a temporary folder, and connects to them.
     ///
     /// @param settings more lines for their properties files
-    public static RaftWorkers start(String cluster, int count, String... settings)
+    public static CoordinatedWorkers withRaft(String cluster, int count, String... settings)
             throws IOException, InterruptedException {
-        return new RaftWorkers(cluster, count, List.of(settings));
+        List<String> all = new ArrayList<>(List.of(settings));
+        all.addAll(List.of(
+                "coordination.algorithm=raft", "coordination.expect=" + count, "coordination.election-timeout=500ms"));
+        return new CoordinatedWorkers(cluster, count, all, true);
+    }
+
+    /// Starts workers that keep their state in etcd, below the prefix `hypha-sample/`, and connects to them.
+    public static CoordinatedWorkers withEtcd(String cluster, int count, String endpoints)
+            throws IOException, InterruptedException {
+        return new CoordinatedWorkers(
+                cluster,
+                count,
+                List.of(
+                        "coordination.algorithm=etcd",
+                        "coordination.etcd.endpoints=" + endpoints,
+                        "coordination.etcd.namespace=hypha-sample"),
+                false);
     }
 
     private String[] options(String name) throws IOException {
-        return new String[] {
-            "--config=" + Files.write(folder.resolve(name + ".properties"), settings),
-            "--coordination=folder=" + folder.resolve(name)
-        };
+        String config = "--config=" + Files.write(folder.resolve(name + ".properties"), settings);
+        return hasFolders
+                ? new String[] {config, "--coordination=folder=" + folder.resolve(name)}
+                : new String[] {config};
     }
 
     public ClusterRuntime client() {
