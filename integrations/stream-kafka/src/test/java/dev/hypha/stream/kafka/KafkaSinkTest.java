@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.TransactionalSinkContract;
 import dev.hypha.stream.View;
+import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.text.Options;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -109,12 +111,21 @@ class KafkaSinkTest extends TransactionalSinkContract {
     }
 
     @Test
-    void limitsOfTheBrokerEndTheJobWithTheirRemedy() throws Exception {
-        try (var lane = sink().openTransactions(context(0))) {
-            List<View> results = List.of(View.of("/", 1, 1), View.of("x".repeat(2 << 20), 1, 1));
-            assertContains("max.message.bytes", assertThrows(StreamException.class, () -> lane.publish(1, results)));
+    void aResultThatIsTooLargeForTheClientOrTheBrokerIsNamed() throws Exception {
+        List<View> results = List.of(View.of("/", 1, 1), View.of("x".repeat(2 << 20), 1, 1), View.of("/", 2, 2));
+        for (KafkaCluster cluster : List.of(broker.cluster, broker.cluster.property("max.request.size", "9000000"))) {
+            try (var lane = KafkaSink.<View>into(cluster, topic).openTransactions(context(0))) {
+                RefusedResultsException refusal =
+                        assertThrows(RefusedResultsException.class, () -> lane.publish(1, results));
+                assertEquals(Set.of(1L), refusal.reasons().keySet());
+                assertContains("max.message.bytes", refusal.getMessage());
+            }
         }
         assertEquals(List.of(), visible());
+    }
+
+    @Test
+    void aTransactionTimeoutAboveTheBrokersLimitEndsTheJobWithItsRemedy() {
         KafkaSink<View> patient = KafkaSink.into(broker.cluster.property("transaction.timeout.ms", "99000000"), topic);
         assertContains(
                 "lower the property", assertThrows(StreamException.class, () -> patient.openTransactions(context(0))));
