@@ -195,7 +195,7 @@ public interface Coordination {
     ///
     /// @param node a member, which may already be gone
     /// @throws IllegalArgumentException if the node is not a member or is the last one, or the state is in etcd or
-    Redis
+    ///     Redis
     void retire(NodeId node) throws InterruptedException;
 
     /// Makes a member the leader of a group, until the next election.

@@ -8,7 +8,7 @@ public sealed interface ProposalEvent {
     /// @param space the space that it changes
     record Proposed(String space) implements ProposalEvent {}
 
-    /// A member had stored the proposal when the leader answered.
+    /// A member had stored the proposal when the leader answered. With etcd or Redis, that is the leader alone.
     ///
     /// @param member the member's id: the name of its node, `~`, and the id of its folder
     /// @param proof what proves the vote in an engine that signs votes; empty with Raft

@@ -46,6 +46,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -56,8 +57,8 @@ import org.junit.jupiter.api.function.Executable;
 public abstract class CoordinationContract {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final String space = "s" + UUID.randomUUID();
-    private final String lock = space + "/lock";
+    private String space = "";
+    private String lock = "";
 
     record Order(String article, Optional<Instant> due, BigDecimal price) {}
 
@@ -79,6 +80,20 @@ public abstract class CoordinationContract {
     ///
     /// @return a node or client that keeps no state
     protected abstract Coordination there();
+
+    /// How many members acknowledge a proposal at least.
+    ///
+    /// @param replicas the number of replicas of the group
+    /// @return a majority, unless the engine keeps its log elsewhere
+    protected int votesNeeded(int replicas) {
+        return replicas / 2 + 1;
+    }
+
+    @BeforeEach
+    void chooseSpace() {
+        space = "s" + UUID.randomUUID();
+        lock = space + "/lock";
+    }
 
     private Registers<Long> numbers(Coordination node) {
         return node.registers(space, Long.class);
@@ -397,7 +412,11 @@ public abstract class CoordinationContract {
                 .filter(ProposalEvent.Acknowledged.class::isInstance)
                 .distinct()
                 .count();
-        assertTrue(2 * votes > here().topology().groups().getFirst().replicas().size(), events::toString);
+        assertTrue(
+                votes
+                        >= votesNeeded(
+                                here().topology().groups().getFirst().replicas().size()),
+                events::toString);
         assertFails(Kind.CONFLICT, () -> numbers.put("a", 1L, Condition.absent()));
         assertEquals(
                 Kind.CONFLICT,

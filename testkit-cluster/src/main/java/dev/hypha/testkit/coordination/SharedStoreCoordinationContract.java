@@ -47,6 +47,11 @@ public abstract class SharedStoreCoordinationContract extends CoordinationContra
     }
 
     @Override
+    protected int votesNeeded(int replicas) {
+        return 1;
+    }
+
+    @Override
     protected Coordination here() {
         return Coordination.of(nodes.getFirst());
     }

@@ -1,8 +1,8 @@
 package dev.hypha.coordination.internal.server;
 
 import dev.hypha.NodeId;
-import dev.hypha.cluster.LogFormat;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.internal.log.LogFormat;
 import dev.hypha.coordination.internal.log.LogGroup;
 import dev.hypha.coordination.internal.net.BootstrapConfig;
 import dev.hypha.coordination.internal.net.Directory;

@@ -3,7 +3,6 @@ package dev.hypha.coordination.etcd;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hypha.coordination.spi.StoreAccess;
 import java.io.IOException;
 import java.net.ConnectException;

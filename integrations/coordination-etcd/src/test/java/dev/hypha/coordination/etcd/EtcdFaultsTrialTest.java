@@ -245,7 +245,7 @@ class EtcdFaultsTrialTest {
                 .watch(
                         "watched",
                         from,
-                        change -> seen.add(change instanceof Change.Put<Long> put ? put.value() : -1))) {
+                        change -> seen.add(change instanceof Change.Put<Long> put ? put.value() : -1L))) {
             for (long number = 0; number < 30; number++) {
                 numbers().put("watched", number);
                 client.registers("filler", String.class).put("filler", "x".repeat(20_000));

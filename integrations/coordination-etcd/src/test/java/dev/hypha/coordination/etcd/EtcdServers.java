@@ -69,7 +69,7 @@ final class EtcdServers implements AutoCloseable {
                                     .mapToObj(each -> "m" + each + "=" + peer(each))
                                     .collect(Collectors.joining(","))));
             command.addAll(options);
-            running.put(member, ChildJvm.start(new ProcessBuilder(command)));
+            running.put(member, ChildJvm.start(new ProcessBuilder(command).redirectErrorStream(true)));
         }
         IntStream.of(members)
                 .forEach(member -> running.get(member).awaitGroup("(serving .*client (requests|traffic))"));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.coordination.spi.SharedStore;
 import dev.hypha.coordination.spi.StoreAccess;
 import java.io.IOException;
+import redis.clients.jedis.params.SetParams;
 
 /// Keeps `NAMESPACE:founding`, and the keys of each [RedisLog] after `NAMESPACE:GROUP:`.
 final class RedisStore implements SharedStore {
@@ -20,7 +21,7 @@ final class RedisStore implements SharedStore {
     public byte[] found(byte[] proposal) throws IOException {
         byte[] key = (prefix + "founding").getBytes(UTF_8);
         return connections.use(redis -> {
-            redis.setnx(key, proposal);
+            redis.set(key, proposal, SetParams.setParams().nx());
             return redis.get(key);
         });
     }
