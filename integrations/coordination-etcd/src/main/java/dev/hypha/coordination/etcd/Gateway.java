@@ -142,7 +142,8 @@ final class Gateway implements AutoCloseable {
         } else if (text.matches(".*(authentication|user name is empty).*")) {
             return text + "; check coordination.etcd.username and password-file";
         } else if (text.contains("permission denied")) {
-            return text + "; grant readwrite for the prefix " + access.namespace() + "/";
+            return text + "; check coordination.etcd.username, and grant that user readwrite for the prefix "
+                    + access.namespace() + "/";
         }
         return failure instanceof javax.net.ssl.SSLException
                 ? text + "; check the scheme, and coordination.etcd.trust-file and certificate-file"

@@ -69,6 +69,7 @@ class EtcdFaultsTrialTest {
     }
 
     private void startWorkers(String... names) throws IOException {
+        Path config = Files.writeString(folder.resolve("node.properties"), "discovery=file:" + folder.resolve("peers"));
         for (String name : names) {
             workers.put(
                     name,
@@ -76,7 +77,7 @@ class EtcdFaultsTrialTest {
                                     NodeMain.class,
                                     "--name=" + name,
                                     "--listen=tcp://127.0.0.1:0",
-                                    "--discovery=file:" + folder.resolve("peers"),
+                                    "--config=" + config,
                                     "--coordination=algorithm=etcd",
                                     "--coordination=etcd.endpoints=" + etcd.endpoints(),
                                     "--coordination=snapshot-bytes=100000")
