@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.system.SampleJvms;
+import dev.hypha.testkit.FreePorts;
+import dev.hypha.testkit.internal.ChildJvm;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -59,6 +62,26 @@ class SamplesTest {
     void locksLosesNoUpdate() throws Exception {
         String printed = SampleJvms.start(Samples.class, "locks").endsWith(0);
         assertTrue(printed.contains("is paused") && printed.contains("expected 60, reached 60"), printed);
+    }
+
+    @Test
+    @Timeout(300)
+    @Tag("long")
+    void locksLosesNoUpdateOnEtcd(@TempDir Path folder) throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/etcd")), "needs etcd");
+        String address = "http://127.0.0.1:" + FreePorts.next();
+        ProcessBuilder command = new ProcessBuilder(
+                "/usr/bin/etcd",
+                "--data-dir=" + folder,
+                "--listen-client-urls=" + address,
+                "--advertise-client-urls=" + address,
+                "--listen-peer-urls=http://127.0.0.1:" + FreePorts.next());
+        try (ChildJvm etcd = ChildJvm.start(command.redirectErrorStream(true))) {
+            etcd.await("ready to serve client requests");
+            String printed =
+                    SampleJvms.start(Samples.class, "locks", "--etcd", address).endsWith(0);
+            assertTrue(printed.contains("is paused") && printed.contains("expected 60, reached 60"), printed);
+        }
     }
 
     @Test
