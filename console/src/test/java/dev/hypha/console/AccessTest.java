@@ -204,7 +204,8 @@ class AccessTest {
             String path = route.getKey()
                     .substring(1)
                     .replace("{id}", "0000000000000001-1")
-                    .replace("{name}", "east");
+                    .replace("{name}", "east")
+                    .replace("{space}", "hypha");
             if (route.getValue().has("post")) {
                 as("viewer").post(path, "").refused(403, "HYP-AUTH-001");
             }

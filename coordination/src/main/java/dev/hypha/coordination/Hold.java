@@ -1,11 +1,11 @@
 package dev.hypha.coordination;
 
 import java.time.Duration;
+
 /// The right to act under a lock. Any thread may use and close it.
 ///
 /// A process can pause right after [#valid] has returned true, and continue when another one holds the lock. So
 /// only a write that checks the [#token] is safe.
-
 public interface Hold extends AutoCloseable {
     /// The name of the lock.
     ///

@@ -2,10 +2,10 @@ package dev.hypha.coordination;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+
 /// The type of registers whose values are generic: `new ValueType<List<Long>>() {}`.
 ///
 /// @param <V> the type of the values
-
 @SuppressWarnings("UnusedTypeParameter") // it is read by reflection
 public abstract class ValueType<V> {
     private final Type type;

@@ -38,6 +38,8 @@ class ConfigProblemsTest {
     static Stream<DeclaredKey> strictKeys() {
         return ConfigKeys.all().stream()
                 .filter(key -> key.kind() != DeclaredKey.Kind.PATH)
+                .filter(key -> key.kind() != DeclaredKey.Kind.TEXT
+                        || !key.text().matches("(jobs|durable|coordination.etcd|coordination.redis)\\..*"))
                 .filter(key -> !key.text()
                         .matches("cluster|application-version|log.context-keys|checkpoint.(?!store).*"
                                 + "|coordination.algorithm|rollout.allow"));

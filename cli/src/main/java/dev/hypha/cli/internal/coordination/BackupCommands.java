@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-/// `hypha coordination backup`, `restore` and `export`.
 
+/// `hypha coordination backup`, `restore` and `export`.
 final class BackupCommands {
     private static final String MANUAL = "docs/coordination-recovery.md has the steps.";
 

@@ -4,8 +4,8 @@ import dev.hypha.NodeId;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.coordination.Coordination;
 import picocli.CommandLine.Command;
-/// `hypha coordination lead`.
 
+/// `hypha coordination lead`.
 @Command(
         name = "lead",
         description = "Makes a member the leader of its groups, until the next election. No node has to drain.")

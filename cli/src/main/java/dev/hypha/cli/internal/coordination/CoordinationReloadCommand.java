@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import picocli.CommandLine.Command;
-/// `hypha coordination reload`.
 
+/// `hypha coordination reload`.
 @Command(
         name = "reload",
         description =

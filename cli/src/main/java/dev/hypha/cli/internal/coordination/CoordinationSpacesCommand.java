@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
-/// `hypha coordination spaces`.
 
+/// `hypha coordination spaces`.
 @Command(name = "spaces", description = "Lists the spaces that have registers, and how full they are.")
 final class CoordinationSpacesCommand extends CoordinationCommand {
     private static final double MB = 1 << 20;

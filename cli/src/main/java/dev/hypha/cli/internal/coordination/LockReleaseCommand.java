@@ -10,8 +10,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-/// `hypha lock release`.
 
+/// `hypha lock release`.
 @Command(
         name = "release",
         description = "Takes a lock away from its holder, and gives it to the next waiter.",

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-/// A command for the replicas of one node.
 
+/// A command for the replicas of one node.
 abstract class ReplicaCommand extends CoordinationCommand {
     @Parameters(paramLabel = "NODE", description = "A member.")
     private String name = "";

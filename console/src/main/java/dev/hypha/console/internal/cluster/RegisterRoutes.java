@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// The routes for registers and spaces, and for releasing a lock. A user needs the permissions that a client would.
 
+/// The routes for registers and spaces, and for releasing a lock. A user needs the permissions that a client would.
 final class RegisterRoutes {
     private static final String SYSTEM_SPACE = "hypha";
     private static final QueryParameter<String> KEY = QueryParameter.text("key", "Only the register with this key.");

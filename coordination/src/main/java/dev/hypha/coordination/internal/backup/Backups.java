@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /// Makes and restores backups of registers. Locks, and the registers that end with a TTL or a lock, are left out. A
 /// failure is an [IllegalStateException] with `HYP-COORD-012`.
-
 public final class Backups {
     /// Well below the limit of a commit, so that it also holds for many short registers.
     private static final int BATCH_BYTES = 128 * 1024;

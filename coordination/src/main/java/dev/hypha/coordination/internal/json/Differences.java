@@ -11,6 +11,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,13 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /// Compares a value with what was read from its JSON. Unlike `equals`, it accepts what cannot be equal by any format:
 /// arrays with the same elements, objects of a class without `equals`, and what an annotation of Jackson changes on
 /// purpose.
-
 final class Differences {
     private static final ClassValue<Boolean> HAS_EQUALS = new ClassValue<>() {
         @Override
@@ -38,6 +40,9 @@ final class Differences {
                     .noneMatch(each -> each.getName().equals("equals") && each.getDeclaringClass() == Object.class);
         }
     };
+
+    /// A free-form document. Programs rely on the values of its numbers, and cannot rely on their classes.
+    private static final String DOCUMENT = "java.util.Map<java.lang.String, java.lang.Object>";
 
     private Differences() {}
 
@@ -104,6 +109,11 @@ final class Differences {
             try {
                 String part = path.equals("it") ? component.getName() : path + "." + component.getName();
                 Optional<String> difference = at(part, accessor.invoke(written), accessor.invoke(read));
+                if (difference.isPresent()
+                        && component.getGenericType().getTypeName().contains(DOCUMENT)) {
+                    difference = at(
+                            part, withPlainNumbers(accessor.invoke(written)), withPlainNumbers(accessor.invoke(read)));
+                }
                 if (difference.isPresent()) {
                     return difference;
                 }
@@ -112,6 +122,25 @@ final class Differences {
             }
         }
         return Optional.empty();
+    }
+
+    private static @Nullable Object withPlainNumbers(@Nullable Object value) {
+        return switch (value) {
+            case null -> null;
+            case Number number
+            when Double.isFinite(number.doubleValue()) -> new BigDecimal(number.toString()).stripTrailingZeros();
+            case Optional<?> optional -> optional.map(Differences::withPlainNumbers);
+            case List<?> list ->
+                list.stream()
+                        .map(each -> Optional.ofNullable(withPlainNumbers(each)))
+                        .toList();
+            case Map<?, ?> map ->
+                map.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                each -> Optional.ofNullable(each.getKey()),
+                                each -> Optional.ofNullable(withPlainNumbers(each.getValue()))));
+            default -> value;
+        };
     }
 
     private static Optional<String> inOrder(String path, Collection<?> written, Collection<?> read) {

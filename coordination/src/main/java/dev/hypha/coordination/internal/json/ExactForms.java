@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /// Forms of JSON for the values that Jackson's plain form changes or cannot read:
 ///
 /// - A value of a sealed type names its alternative, as in streams: `{"@type":"Card","number":"17"}`. Only the
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 ///   classes are ever created.
 /// - A record has its components, whatever its getters return.
 /// - A [BitSet] is an array of longs.
-
 final class ExactForms extends SimpleModule {
     static final String TYPE_FIELD = "@type";
     private static final long serialVersionUID = 1;

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// `JsonTypeInfo.Id.CLASS` writes them, are refused. The type [RawValue] stands for the stored text itself.
 ///
 /// A value is written in Jackson's plain form, which every release reads, if it comes back equal from that. Otherwise
-/// it
-/// is written with [ExactForms], if it comes back equal from those.
+/// it is written with [ExactForms], if it comes back equal from those.
 public final class Json {
     static final ObjectMapper PLAIN = builder().build();
 

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+
 /// Carries the fields that a program's type lacks from a stored value over to its update. They are those that are lost
 /// when the stored value is read and written again.
-
 public final class UnknownFields {
     private final String key;
     private final List<Lost> found = new ArrayList<>();

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+
 /// Moves the leadership of a group, or makes a replica reload, on the group's leader. One order runs at a time, so that
 /// each is checked against the effects of the one before.
-
 final class OperatorOrders {
     private final MemberReports reports;
     private final Exchange exchange;

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-/// Warns once when a space of a group has reached 80 % of its limit, and again after it has been below 70 %. Only used
-/// by
-/// the ticker.
 
+/// Warns once when a space of a group has reached 80 % of its limit, and again after it has been below 70 %. Only used
+/// by the ticker.
 final class SpaceWarnings {
     private static final Logger LOG = NodeLog.of(Coordination.class);
     private static final long PERIOD_NANOS = Duration.ofSeconds(5).toNanos();

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-/// The folders of stopped members of one cluster, opened for reading. No node can start with them meanwhile.
 
+/// The folders of stopped members of one cluster, opened for reading. No node can start with them meanwhile.
 public final class StoppedMembers implements AutoCloseable {
     private final SequencedMap<Path, MemberFolder> folders = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();

@@ -17,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /// Begins each term of a leader with a [Command.Advance] to the time of day in microseconds, before any other command.
 /// No member can tell that all folders were put back from a copy. The clock has moved on though, so tokens and
 /// revisions continue above those that the copy lacks.
 ///
 /// That command needs format 2. So this class also decides when a group changes its format: when all members are known
 /// to read it. From then on it admits no member that does not. Thread safe.
-
 final class TermOpening {
     private final Group<Entry, Result> group;
     private final GroupReplica replica;

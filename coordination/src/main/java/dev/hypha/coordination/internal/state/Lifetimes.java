@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-/// Remembers which registers end with a TTL or with the hold of a lock.
 
+/// Remembers which registers end with a TTL or with the hold of a lock.
 public final class Lifetimes {
     private static final Comparator<Lifetime> BY_NAME =
             Comparator.comparing(Lifetime::space).thenComparing(Lifetime::key);

@@ -3,9 +3,9 @@ package dev.hypha.coordination.internal.state;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+
 /// The revisions that [Command.Advance] has skipped. Whoever knows one of them has seen writes that this history lacks:
 /// the folders were put back from an older copy.
-
 public final class SkippedRevisions {
     static final int GAPS_MAX = 64;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-/// What became of the writes that carry an id. Its limits are part of the stored format.
 
+/// What became of the writes that carry an id. Its limits are part of the stored format.
 public final class WriteOutcomes {
     /// For how long callers may use an id.
     public static final Duration USABLE = Duration.ofHours(1);

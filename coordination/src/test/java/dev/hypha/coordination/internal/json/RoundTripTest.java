@@ -227,4 +227,18 @@ class RoundTripTest {
                 CoordinationException.class,
                 () -> Json.read("{\"@type\":\"java.util.HashMap\"}", Payment.class, "key"));
     }
+
+    record Document(Map<String, Object> settings) {}
+
+    @Test
+    void numbersInADocumentKeepTheirValuesAndOtherChangesAreRefused() {
+        var type = Json.typeOf(Document.class);
+        Document numbers = new Document(Map.of("all", List.of(5L, 1.5, new BigDecimal("2"))));
+
+        assertEquals(
+                new Document(Map.of("all", List.of(5, new BigDecimal("1.5"), 2))),
+                Json.read(Json.write(numbers, type, "k"), Document.class, "k"));
+        assertThrows(
+                CoordinationException.class, () -> Json.write(new Document(Map.of("at", Instant.EPOCH)), type, "k"));
+    }
 }

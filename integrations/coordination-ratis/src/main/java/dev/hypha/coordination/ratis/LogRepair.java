@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+
 /// Removes what a power cut leaves of unfinished writes, before Ratis opens a log. Ratis itself drops half an entry
-/// only
-/// if the file ends there, and its files are filled with zeros in advance.
+/// only if the file ends there, and its files are filled with zeros in advance.
 ///
 /// No entry is acknowledged before it is on the disk, so an unfinished one may go. Damage to an older entry must stay:
 /// Ratis then refuses the log, and the replica withdraws instead of voting without what it had acknowledged.
@@ -21,7 +21,6 @@ import java.util.OptionalLong;
 /// |---|---|
 /// | no | bytes are missing, or it is not known to have been on the disk |
 /// | yes, as sectors reach the disk in any order | bytes are missing, and it lies after the [SyncedMark] |
-
 final class LogRepair {
     private LogRepair() {}
 

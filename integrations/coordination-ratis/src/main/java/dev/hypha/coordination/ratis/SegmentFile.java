@@ -19,8 +19,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /// The content of one file of Ratis' log. It has a header, and then for each entry its length as a varint, its bytes
-/// and
-/// a CRC-32C of both. Zeros fill the rest of the file.
+/// and a CRC-32C of both. Zeros fill the rest of the file.
 final class SegmentFile {
     private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-\\d+)");
     private static final byte[] HEADER = "RaftLog1".getBytes(UTF_8);

@@ -19,8 +19,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 
 /// Leaves in the folder of a stopped member what a power cut can: writes that were not synced yet, of which any part
-/// has
-/// reached the disk. It changes nothing that was synced.
+/// has reached the disk. It changes nothing that was synced.
 final class PowerCut {
     static final int SECTOR = 512;
 
