@@ -88,7 +88,8 @@
     <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
          clear this. The last option prefers the serial collector, unless the user chooses another. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine</test.jit>
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jit>
 
     <!-- Which versions resolve and why: a newer one is not always complete on Central. -->
     <archunit.version>1.5.1</archunit.version>

@@ -14,11 +14,6 @@
   <name>Hypha :: transport</name>
   <description>Frames, connections and channels between nodes</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -90,6 +90,7 @@ class MixedClusterTest {
     /// The program was upgraded together with Hypha, and its record has additional components.
     @ParameterizedTest
     @MethodSource("states")
+    @Tag("long")
     void nodesOfBothStatesReadBothVersionsOfARecord(ReleasedState state) throws IOException {
         Program released = released(state);
         Program today = today("now");

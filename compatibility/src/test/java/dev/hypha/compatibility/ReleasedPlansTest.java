@@ -146,6 +146,8 @@ class ReleasedPlansTest {
             Rollouts rollouts = Rollouts.of(node).within(Duration.ofMinutes(2));
             List<String> lost = new ArrayList<>(Files.readAllLines(folder.resolve("expected.txt")));
             lost.removeAll(content(rollouts));
+            // A task may take further orders after those that it took before.
+            lost.removeIf(line -> line.matches(".*\\.orders \\d+ elements"));
             assertEquals(List.of(), lost);
 
             // Before there is a driver, which would forget a plan that was completed a month ago.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -39,6 +40,7 @@ class FirstStepsTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeRunsASpringBootJarAndTheSampleStream() throws Exception {
         Programs.run("cp", "-R", "target/test-classes", Files.createDirectory(folder.resolve("BOOT-INF")) + "/classes");
         Files.createFile(Files.createDirectories(folder.resolve("org/slf4j")).resolve("Mine.class"));
