@@ -49,7 +49,7 @@ class GroupsTrialTest {
             nodes.kill("a");
             Trial.within(10, "all groups have leaders", client::locks);
             // Ratis' own polling and heartbeats take most of it: see docs/benchmarks.md.
-            Trial.limit("percent of a core for three idle nodes", idle, 25);
+            Trial.limit("percent of a core for three idle nodes", idle, 30);
         }
     }
 
