@@ -153,6 +153,20 @@ public final class RetryRules {
         return !conditions.isEmpty();
     }
 
+    /// The classes of [#except(String...)]. For runtimes that store the rules.
+    ///
+    /// @return their names
+    public List<String> exceptedClassNames() {
+        return excepted;
+    }
+
+    /// Whether [#evenIfChildrenGaveUp] was used. For runtimes that store the rules.
+    ///
+    /// @return true if it was
+    public boolean retriesIfChildrenGaveUp() {
+        return evenIfChildrenGaveUp;
+    }
+
     /// The policy and its exceptions.
     @Override
     public String toString() {

@@ -12,6 +12,7 @@ import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.internal.TraceSource;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Reports the metrics and traces of a runtime to an OpenTelemetry instance: [RuntimeMetrics] and [RuntimeTraces] in
 /// one.
-public final class OpenTelemetryListener implements RuntimeListener {
+public final class OpenTelemetryListener implements RuntimeListener, TraceSource {
     private final RuntimeMetrics metrics;
     private final RuntimeTraces traces;
     private final Runnable whenStopped;
@@ -77,6 +78,11 @@ public final class OpenTelemetryListener implements RuntimeListener {
             whenStopped.run();
             metrics.close();
         }
+    }
+
+    @Override
+    public Optional<TraceContext> currentTrace() {
+        return traces.currentTrace();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.hypha.spi.ExecutionListener;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.internal.TraceSource;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
@@ -26,7 +27,7 @@ import java.util.Optional;
 ///
 /// Threads that a function forks have its span as the parent only if the application passes OpenTelemetry's context
 /// on to them, as in any application. Baggage is not sent with calls.
-public final class RuntimeTraces implements RuntimeListener {
+public final class RuntimeTraces implements RuntimeListener, TraceSource {
     private final Tracer tracer;
 
     private RuntimeTraces(Tracer tracer) {
@@ -39,6 +40,11 @@ public final class RuntimeTraces implements RuntimeListener {
     /// @return a listener for the builder of a runtime
     public static RuntimeTraces of(OpenTelemetry openTelemetry) {
         return new RuntimeTraces(openTelemetry.getTracer(OpenTelemetryMetrics.SCOPE));
+    }
+
+    @Override
+    public Optional<TraceContext> currentTrace() {
+        return SpanContexts.of(Span.current().getSpanContext());
     }
 
     @Override

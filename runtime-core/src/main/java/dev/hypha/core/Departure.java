@@ -3,6 +3,8 @@ package dev.hypha.core;
 import dev.hypha.DrainReport;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ final class Departure {
     private final NodeParts node;
     private final Consumer<Consumer<Transport>> freeing;
     private final AtomicBoolean begun = new AtomicBoolean();
+    private final List<Runnable> retirement = new CopyOnWriteArrayList<>();
     private volatile Runnable farewell = () -> {};
     private volatile boolean retired;
     private volatile boolean draining;
@@ -28,6 +31,16 @@ final class Departure {
     /// Accepts no more calls from the node's own program, except those that running tasks spawn.
     void retire() {
         retired = true;
+        retirement.forEach(Runnable::run);
+    }
+
+    /// Runs an action once, when the node is retired, unless it is killed.
+    void whenRetired(Runnable action) {
+        Runnable once = new Once(action);
+        retirement.add(once);
+        if (retired) {
+            once.run();
+        }
     }
 
     boolean isRetired() {
@@ -56,8 +69,8 @@ final class Departure {
     }
 
     DrainReport drain(Duration timeout) throws InterruptedException {
-        retired = true;
         draining = true;
+        retire();
         return new Drain(node).run(timeout);
     }
 

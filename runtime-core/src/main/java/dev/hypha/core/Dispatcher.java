@@ -71,7 +71,7 @@ final class Dispatcher {
 
     // ---- placing
 
-    private void runHere(SpawnedCall<?> call) {
+    void runHere(SpawnedCall<?> call) {
         @Nullable Failure fenced = node.fencing().refusal(call.call().function(), true);
         if (fenced != null) {
             call.failUnplaced(fenced);

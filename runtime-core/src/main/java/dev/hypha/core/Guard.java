@@ -80,6 +80,12 @@ final class Guard {
         return null;
     }
 
+    /// Whether a caller may do something with a function here. A denial is not reported.
+    boolean allows(Permission permission, Identity caller, String function) {
+        Access.Target here = new Access.Target(node, facts.labels());
+        return authorizer.decide(new Access(permission, caller, function, here)).allowed();
+    }
+
     private Failure denied(Access access, Decision decision) {
         return new Failure.Denied(node, access.caller() + " may not " + access.wish() + ", " + decision.because());
     }

@@ -2,21 +2,26 @@ package dev.hypha.core;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// The [NodeBridge] of one node. It is in this package so that it can reach all parts of the node.
 final class LibraryBridge implements NodeBridge {
     private final NodeParts node;
+    private final CallHost calls;
+    private volatile List<NodeBridge> group = List.of(this);
 
     LibraryBridge(NodeParts node) {
         this.node = node;
+        this.calls = new LibraryCallHost(node);
     }
 
     @Override
@@ -67,5 +72,20 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean send(String service, NodeId to, byte[] message) {
         return node.services().send(service, to, message);
+    }
+
+    @Override
+    public CallHost calls() {
+        return calls;
+    }
+
+    @Override
+    public List<NodeBridge> group() {
+        return group;
+    }
+
+    @Override
+    public void group(List<NodeBridge> nodes) {
+        group = List.copyOf(nodes);
     }
 }

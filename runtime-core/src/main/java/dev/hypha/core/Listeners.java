@@ -10,6 +10,7 @@ import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.TraceSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,16 @@ final class Listeners {
 
     void occurred(RuntimeEvent event) {
         tell(all, each -> each.occurred(event));
+    }
+
+    /// The span of the current thread, according to the first listener that records traces.
+    Optional<TraceContext> currentTrace() {
+        for (RuntimeListener each : all) {
+            if (each instanceof TraceSource source) {
+                return source.currentTrace();
+            }
+        }
+        return Optional.empty();
     }
 
     /// Reports that a call is spawned.

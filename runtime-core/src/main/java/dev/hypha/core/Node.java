@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,6 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private final NodeGauges gauges;
     private final Set<ExecutorService> executors = ConcurrentHashMap.newKeySet();
     private final List<Transport.Listener> listeners = new ArrayList<>();
-    private final AtomicLong sequence = new AtomicLong();
     private volatile Runnable whenFreed = () -> {};
 
     private Node(NodeSpec spec) {
@@ -213,7 +211,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         if (departure.isClosed() || (departure.isRetired() && Execution.currentOrNull() == null)) {
             throw new IllegalStateException("HYP-RUN-001 the runtime of node " + id() + " is closed");
         }
-        long number = sequence.incrementAndGet();
+        long number = parts.sequence().incrementAndGet();
         @Nullable Execution parent = Execution.currentOrNull();
         @Nullable Listeners listeners = parts.events().listeners();
         if (listeners == null) {
@@ -226,7 +224,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public Explanation explain(Call<?> call) {
-        return parts.peers().destinations().explain(call, sequence.get() + 1);
+        return parts.peers().destinations().explain(call, parts.sequence().get() + 1);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class NodeParts {
     private final TaskEventFeeds taskEvents = new TaskEventFeeds();
     private final NodeHealth health = new NodeHealth(this);
     private final FutureWaits futureWaits = new FutureWaits(this);
+    private final AtomicLong sequence = new AtomicLong();
     private final Dispatcher dispatcher;
     private final Peers peers;
     private final Channels channels;
@@ -198,6 +200,11 @@ final class NodeParts {
 
     Dispatcher dispatcher() {
         return dispatcher;
+    }
+
+    /// The number of the last task that this node has spawned.
+    AtomicLong sequence() {
+        return sequence;
     }
 
     NodeHealth health() {

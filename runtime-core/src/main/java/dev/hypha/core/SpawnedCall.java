@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// One object is the handle, the frame that is sent, and the entry in the link's table, so that a call allocates
 /// little else. [AttemptState] knows where the current attempt is, and [FailedAttempt] what follows it.
 sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, SpreadCounts.Holder
-        permits ObservedSpawn {
+        permits ObservedSpawn, HostedCall {
     private final NodeParts node;
     private final long sequence;
     private final @Nullable Execution parent;
@@ -144,6 +144,11 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
             expire();
             return;
         }
+        dispatch();
+    }
+
+    /// Places the first attempt.
+    void dispatch() {
         node.dispatcher().dispatch(this);
     }
 
@@ -299,7 +304,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         ErrorGuard.untilMemory(() -> fail(new Failure.Threw(ThrowableData.of(thrown), node.id())));
     }
 
-    private void expire() {
+    void expire() {
         if (isDone()) {
             return;
         }

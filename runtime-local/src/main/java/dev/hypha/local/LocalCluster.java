@@ -10,6 +10,7 @@ import dev.hypha.core.NodeSpec;
 import dev.hypha.core.NodeSpec.NodeIdentity;
 import dev.hypha.core.Observation;
 import dev.hypha.core.PreparedNode;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.spi.RuntimeListener;
@@ -79,6 +80,8 @@ record LocalCluster(
                 "coordination.members",
                 nodes.getFirst().id().name()));
         nodes.forEach(each -> each.services().configure(environment));
+        List<NodeBridge> bridges = nodes.stream().map(NodeBridge::of).toList();
+        bridges.forEach(each -> each.group(bridges));
         return nodes;
     }
 

@@ -7,6 +7,7 @@ import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.transport.PeerInfo;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -60,4 +61,13 @@ public interface NodeBridge {
     /// @param message not empty; must not be changed afterwards
     /// @return false if there is no connection, or too much is queued; true does not guarantee arrival
     boolean send(String service, NodeId to, byte[] message);
+
+    /// Runs calls that a library has stored.
+    CallHost calls();
+
+    /// The nodes of the same local runtime, including this one. In a cluster, only this one.
+    List<NodeBridge> group();
+
+    /// Sets the [#group]. Called by the local runtime before it starts.
+    void group(List<NodeBridge> nodes);
 }

@@ -1,0 +1,86 @@
+package dev.hypha.core;
+
+import dev.hypha.Call;
+import dev.hypha.Failure;
+import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.security.Identity;
+import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.WireReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt of a call that a library has stored. It runs on this node, and its first failure is its outcome.
+final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
+    private final NodeParts node;
+    private final StoredRun run;
+
+    HostedCall(Call<R> call, NodeParts node, long sequence, StoredRun run) {
+        super(call, node, sequence, null, false);
+        this.node = node;
+        this.run = run;
+        List<Identity> callers = run.callers();
+        if (!callers.isEmpty()) {
+            extras().callers = Callers.of(callers, callers.getLast());
+        }
+        if (run.attempt() > 1) {
+            extras().attempt = run.attempt();
+        }
+        run.checkpoint()
+                .ifPresent(bytes -> extras().checkpoint = Checkpoint.read(new WireReader(node.values(), bytes)));
+    }
+
+    @Override
+    void dispatch() {
+        node.dispatcher().runHere(this);
+        // If the process died while the call was queued, nobody could prove that it had not started.
+        if (target() instanceof LocalExecution here && !here.isStarted()) {
+            boolean unusedWaited = here.giveBack(new Failure.NotStarted("node " + node.id() + " has no room"));
+        }
+    }
+
+    @Override
+    @Nullable
+    TraceContext trace() {
+        return run.trace().orElse(null);
+    }
+
+    @Override
+    void attemptFailed(Failure failure, Object source) {
+        fail(failure);
+    }
+
+    /// Ends the call only when its function has stopped, because the next call of its key may start then.
+    @Override
+    void expire() {
+        if (target() instanceof LocalExecution here) {
+            here.expire();
+        } else {
+            super.expire();
+        }
+    }
+
+    @Override
+    public void move() {
+        if (target() instanceof LocalExecution here) {
+            boolean unusedFirst = here.move();
+        }
+    }
+
+    @Override
+    void checkpointed(Checkpoint checkpoint, Object source) {
+        run.checkpointed(checkpoint.asBuffer());
+    }
+
+    @Override
+    void ended() {
+        forgetTarget();
+        known().release();
+        run.ended(outcomeNow());
+    }
+
+    StoredRun run() {
+        return run;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.hypha.core;
+
+import dev.hypha.Call;
+import dev.hypha.Failure;
+import dev.hypha.Placement;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.placement.Placer;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.ValueCodec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The [CallHost] of one node.
+final class LibraryCallHost implements CallHost {
+    private final NodeParts node;
+
+    LibraryCallHost(NodeParts node) {
+        this.node = node;
+    }
+
+    @Override
+    public ValueCodec values() {
+        return node.values();
+    }
+
+    @Override
+    public Optional<FunctionDescriptor<?, ?>> function(long id) {
+        return Optional.ofNullable(node.functions().get(id)).map(BoundFunctions.Entry::descriptor);
+    }
+
+    @Override
+    public List<FunctionDescriptor<?, ?>> runnable() {
+        return node.functions().all().stream()
+                .filter(each -> !each.isUnbound())
+                .<FunctionDescriptor<?, ?>>map(BoundFunctions.Entry::descriptor)
+                .toList();
+    }
+
+    @Override
+    public int room(FunctionDescriptor<?, ?> function, Placement placement) {
+        Executions executions = node.executions();
+        Map<String, Long> resources = placement.rules().resources();
+        if (executions.held().isHolding()
+                || node.refusalToStart(function, true) != null
+                || !Placer.admits(node.self(), placement.rules())
+                || !executions.hasRoom(resources)) {
+            return 0;
+        }
+        return resources.isEmpty() ? executions.gate().free() : 1;
+    }
+
+    @Override
+    public StoredRun.Control start(Call<?> call, StoredRun run) {
+        HostedCall<?> hosted = new HostedCall<>(call, node, node.sequence().incrementAndGet(), run);
+        hosted.start(TimeLimit.NONE);
+        return hosted;
+    }
+
+    @Override
+    public Optional<StoredRun> currentRun() {
+        return Execution.currentOrNull() instanceof LocalExecution here && here.spawned() instanceof HostedCall<?> call
+                ? Optional.of(call.run())
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isRetried(Call<?> call, Failure.Threw failure, int made) {
+        boolean repeatable = call.function().traits().idempotent();
+        return RetryDecision.of(failure, new RetryDecision.Attempt(call.retries(), repeatable, made, 0))
+                == RetryDecision.AGAIN;
+    }
+
+    @Override
+    public Runnable lendSlot() {
+        @Nullable Execution running = Execution.currentOrNull();
+        if (running == null) {
+            return () -> {};
+        }
+        running.blocked();
+        return running::unblocked;
+    }
+
+    @Override
+    public Optional<TraceContext> currentTrace() {
+        @Nullable Listeners listeners = node.events().listeners();
+        return listeners == null ? Optional.empty() : listeners.currentTrace();
+    }
+
+    @Override
+    public boolean allows(Permission permission, Identity caller, String function) {
+        return node.guard().allows(permission, caller, function);
+    }
+
+    @Override
+    public void whenRetired(Runnable action) {
+        node.departure().whenRetired(action);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.hypha.core.internal.bridge;
+
+import dev.hypha.Call;
+import dev.hypha.Failure;
+import dev.hypha.Placement;
+import dev.hypha.security.Identity;
+import dev.hypha.security.Permission;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.ValueCodec;
+import java.util.List;
+import java.util.Optional;
+
+/// Runs calls on one node for a library that stores them, and decides itself what follows a failure. Thread safe.
+public interface CallHost {
+    /// The codec of arguments and results.
+    ValueCodec values();
+
+    /// Finds a function in the node's catalogues.
+    Optional<FunctionDescriptor<?, ?>> function(long id);
+
+    /// The functions that the node can run: those that are static, or have an object bound.
+    List<FunctionDescriptor<?, ?>> runnable();
+
+    /// How many calls of a function and placement would start at once. None while the node holds calls, leaves, or
+    /// is fenced or cordoned against them.
+    int room(FunctionDescriptor<?, ?> function, Placement placement);
+
+    /// Starts one attempt of a call on this node. It never waits in a queue: without room it ends as `NotStarted`.
+    StoredRun.Control start(Call<?> call, StoredRun run);
+
+    /// The run whose function this thread executes.
+    Optional<StoredRun> currentRun();
+
+    /// Whether the rules of `docs/semantics.md` give a call another attempt after its function threw.
+    ///
+    /// @param made the number of attempts so far
+    boolean isRetried(Call<?> call, Failure.Threw failure, int made);
+
+    /// Lends out the slot of the function that this thread executes, if there is one.
+    ///
+    /// @return takes the slot back
+    Runnable lendSlot();
+
+    /// The span in which this thread works, if the node records traces.
+    Optional<TraceContext> currentTrace();
+
+    /// Asks the node's policy without counting a denial.
+    boolean allows(Permission permission, Identity caller, String function);
+
+    /// Runs an action once, when the node begins to close or drain; at once if it has begun. It must not block.
+    void whenRetired(Runnable action);
+}

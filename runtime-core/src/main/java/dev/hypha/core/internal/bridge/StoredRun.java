@@ -1,0 +1,38 @@
+package dev.hypha.core.internal.bridge;
+
+import dev.hypha.Outcome;
+import dev.hypha.security.Identity;
+import dev.hypha.spi.TraceContext;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/// One run of a call that a library has stored: what the node needs to start it, and where it reports.
+public interface StoredRun {
+    /// On whose behalf it runs. The node's policy decides about them at the start.
+    List<Identity> callers();
+
+    /// The number of the attempt, from 1.
+    int attempt();
+
+    /// The span that the run continues.
+    Optional<TraceContext> trace();
+
+    /// The checkpoint of an earlier run.
+    Optional<ByteBuffer> checkpoint();
+
+    /// Receives a checkpoint, on the function's thread. Must not block.
+    void checkpointed(ByteBuffer checkpoint);
+
+    /// Receives the outcome, once. Must not block.
+    void ended(Outcome<?> outcome);
+
+    /// Stops a run. Both methods return at once, and do nothing if it has ended.
+    interface Control {
+        /// Asks the function to stop, because its call is cancelled.
+        void cancel();
+
+        /// Asks the function to stop, because its call continues elsewhere.
+        void move();
+    }
+}
