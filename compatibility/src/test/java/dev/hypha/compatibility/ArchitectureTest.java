@@ -59,6 +59,7 @@ class ArchitectureTest {
             dev.hypha: spi
             spi: spi.internal
             checkpoint: checkpoint.internal checkpoint.spi
+            durable: durable.internal
             graph: graph.algorithms graph.internal graph.internal.cluster graph.internal.edges graph.internal.engine
             rollout: rollout.internal
             security.internal: security.pem

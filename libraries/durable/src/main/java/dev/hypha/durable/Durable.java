@@ -1,0 +1,163 @@
+package dev.hypha.durable;
+
+import dev.hypha.Call;
+import dev.hypha.DistributedRuntime;
+import dev.hypha.TaskContext;
+import dev.hypha.durable.internal.DurableService;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The durable calls of a cluster: the same [Call] as for `spawn`, stored before it runs. Thread safe.
+///
+/// ```java
+/// Durable durable = Durable.start(runtime, DurableOptions.sqlite(Path.of("shop.db")));
+/// Bill bill = durable.submit("bill/17", BillingCalls.bill(order)).join();
+/// ```
+///
+/// The outcome of a call is recorded once, but its effects may repeat: after a crash an idempotent function runs
+/// again from the top. Any other function ends as `Lost` then, and never starts twice by itself.
+///
+/// An idempotent function can divide its work into steps, whose outcomes are stored too:
+///
+/// ```java
+/// long price = prices.today(order);                               // wrong: differs in the next run
+/// long price = durable.step("price", PriceCalls.today(order)).join();   // right: answered from the store
+/// ```
+///
+/// All methods throw [DurableException] if there is no store, or if it is unavailable. Only [#step], [#sleep] and
+/// [#await] wait for it to return.
+public interface Durable extends Submitter {
+    /// Returns the durable calls of a runtime. They use the store of its configuration (`durable.path` or
+    /// `durable.url`) or of [#start]. Without one, they go through a worker that has one.
+    ///
+    /// @param runtime one of Hypha's runtimes
+    /// @return an object that is valid until the runtime closes
+    static Durable of(DistributedRuntime runtime) {
+        return DurableService.of(runtime).durable();
+    }
+
+    /// Gives a runtime its store. A worker begins to run the calls in it. The tables are created if they are missing.
+    ///
+    /// @param runtime one of Hypha's runtimes; all nodes of a local one get the store
+    /// @param options the store
+    /// @return the same as [#of]
+    /// @throws DurableException if the runtime already has a store
+    static Durable start(DistributedRuntime runtime, DurableOptions options) {
+        return DurableService.start(runtime, options).durable();
+    }
+
+    /// Returns the durable calls of the node on which the current function runs.
+    ///
+    /// @return the same as [#of]
+    /// @throws IllegalStateException if no function runs on this thread
+    static Durable current() {
+        return of(TaskContext.current().runtime());
+    }
+
+    /// Returns a view that writes on the application's connection, and neither commits nor closes it. A call runs
+    /// only if that transaction commits. A known id leaves the transaction usable.
+    ///
+    /// @param connection to the database of the store
+    /// @return the view, for the thread that uses the connection
+    Submitter in(Connection connection);
+
+    /// Finds a call that any process has submitted.
+    ///
+    /// @param <R> the type of the result
+    /// @param id its id
+    /// @param type the class of the result; `Void.class` if there is none
+    /// @return empty if the id is unknown, or its call has been deleted
+    <R> Optional<Submitted<R>> find(String id, Class<R> type);
+
+    /// Defines or changes a limit for the whole cluster. It holds for each key of [Start#limitedBy] separately.
+    ///
+    /// @param name 1 to 64 of the characters `a-z A-Z 0-9 . _ -`
+    /// @param limit the limit
+    void limit(String name, Limit limit);
+
+    /// Defines or changes a schedule. Every process may do this at its start: the same times change nothing.
+    ///
+    /// Runs do not overlap, and occurrences that were missed become one run.
+    ///
+    /// @param name 1 to 64 of the characters `a-z A-Z 0-9 . _ -`
+    /// @param cron when to run
+    /// @param call what to run; it finds the time of its occurrence in [#due]
+    void schedule(String name, Cron cron, Call<?> call);
+
+    /// Removes a schedule. A run that it has submitted stays.
+    ///
+    /// @param name its name
+    /// @return false if there was none
+    boolean unschedule(String name);
+
+    /// Lists, explains and controls the stored calls.
+    ///
+    /// @return the operator's view
+    DurableOperator operator();
+
+    // ---- inside a durable call
+
+    /// Runs a step of the current call as soon as possible.
+    ///
+    /// @param <R> the type of the result
+    /// @param name as for [#step(String, Call, Start)]
+    /// @param call what to run
+    /// @return the step
+    /// @throws InterruptedException if the current call is stopped
+    default <R> Submitted<R> step(String name, Call<R> call) throws InterruptedException {
+        return step(name, call, Start.NOW);
+    }
+
+    /// Submits a step of the current call, or returns the one that an earlier run has submitted under this name.
+    /// Steps that are unfinished when their parent ends are cancelled.
+    ///
+    /// @param <R> the type of the result
+    /// @param name 1 to 256 characters, used once in a run
+    /// @param call what to run; the same function and arguments in each run
+    /// @param start when it may start; not limited by a key that the current call holds
+    /// @return the step
+    /// @throws DurableException if the current function is not durable and idempotent
+    /// @throws InterruptedException if the current call is stopped
+    <R> Submitted<R> step(String name, Call<R> call, Start start) throws InterruptedException;
+
+    /// Waits without taking a slot. The time counts from the first run that came here, so a restart does not
+    /// prolong it.
+    ///
+    /// @param name 1 to 256 characters, used once in a run
+    /// @param duration how long
+    /// @throws DurableException if the current function is not durable and idempotent
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    void sleep(String name, Duration duration) throws InterruptedException;
+
+    /// Waits for a [#signal] without taking a slot. Every run gets the same answer.
+    ///
+    /// @param <T> the type of the value
+    /// @param name the name of the signal, used once in a run
+    /// @param type what the signal's JSON is read as
+    /// @param timeout how long to wait at most, from the first run that came here
+    /// @return the first value, or empty if none came in time
+    /// @throws DurableException if the current function is not durable and idempotent, or the value is not of the
+    type
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    <T> Optional<T> await(String name, Class<T> type, Duration timeout) throws InterruptedException;
+
+    /// The id of the current durable call. It is the same in all runs, and so suits as an idempotency key of other
+    /// systems.
+    ///
+    /// @return the id
+    String id();
+
+    /// When the current durable call was first due: the time of its submission, its [Start], or its occurrence in a
+    /// schedule.
+    ///
+    /// @return by the database's clock
+    Instant due();
+
+    /// The fencing token of the current run. It is larger than that of each earlier run of this call, and of each
+    /// earlier call of an ordered key. A table that keeps the largest token can refuse a run that was taken over.
+    ///
+    /// @return a positive number
+    long token();
+}

@@ -1,0 +1,165 @@
+package dev.hypha.durable;
+
+import dev.hypha.Failure;
+import dev.hypha.security.Identity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Lists, explains and controls durable calls. Thread safe. All methods throw [DurableException] if the store is
+/// unavailable or the policy forbids the request, and those that change a call if its id is unknown.
+public interface DurableOperator {
+    /// Stands for all functions in [#pause] and [#resume].
+    String ALL_FUNCTIONS = "*";
+
+    /// Some calls.
+    ///
+    /// @param calls the newest first, without those that the caller may not see
+    /// @param next the cursor for [CallQuery#after]; empty on the last page
+    record Page(List<CallStatus> calls, Optional<String> next) {}
+
+    /// All that operators see of a call.
+    ///
+    /// @param status its state, and why it waits
+    /// @param options its placement, timeout, retries and priority, for people
+    /// @param callers on whose behalf it runs; empty if a worker's own program has submitted it
+    /// @param traceId the trace that it continues
+    /// @param failure how it, or its last attempt, has failed
+    /// @param crashes how many workers were lost with it since it last made progress
+    /// @param steps its newest 1,000 steps, in the order of their submission
+    /// @param stepCount the number of all its steps
+    /// @param waits its sleeps and signals, at most 1,000
+    record Details(
+            CallStatus status,
+            String options,
+            List<String> callers,
+            Optional<String> traceId,
+            Optional<Problem> failure,
+            int crashes,
+            List<Step> steps,
+            long stepCount,
+            List<Wait> waits) {}
+
+    /// A [Failure] as text.
+    ///
+    /// @param code such as `HYP-CALL-001`
+    /// @param message what has happened
+    /// @param stackTrace empty unless the function threw
+    record Problem(String code, String message, String stackTrace) {}
+
+    /// A step of a call.
+    ///
+    /// @param name the name that its parent gave it
+    /// @param status its state
+    record Step(String name, CallStatus status) {}
+
+    /// A sleep, or a signal that was awaited or sent.
+    ///
+    /// @param name its name
+    /// @param signal false for a sleep
+    /// @param until when the wait ends; empty for a signal that the call has not awaited yet
+    /// @param received whether the signal has a value
+    /// @param over whether the call need not wait for it any more
+    record Wait(String name, boolean signal, Optional<Instant> until, boolean received, boolean over) {}
+
+    /// The numbers of the whole store.
+    ///
+    /// @param calls how many calls are in each state, with all states. Steps count until they have ended
+    /// @param oldestDue how long the oldest call has been ready for a worker; zero if there is none
+    /// @param workers the nodes that hold a lease, in the order of their names
+    /// @param now the database's time
+    record Counts(Map<CallState, Long> calls, Duration oldestDue, List<String> workers, Instant now) {}
+
+    /// A schedule.
+    ///
+    /// @param name its name
+    /// @param expression its cron expression
+    /// @param zone the id of its time zone
+    /// @param function the name of the function that it runs
+    /// @param next its next occurrence; in the past while the last run has not ended
+    /// @param lastId the id of its last run, as long as that is stored
+    record Schedule(
+            String name, String expression, String zone, String function, Instant next, Optional<String> lastId) {}
+
+    /// Returns a view whose requests need the permissions of a user in addition to those of this node.
+    ///
+    /// @param user the user
+    /// @return the view
+    DurableOperator onBehalfOf(Identity user);
+
+    /// Lists calls.
+    ///
+    /// @param query which ones
+    /// @return one page
+    Page list(CallQuery query);
+
+    /// Describes a call or a step.
+    ///
+    /// @param id its id
+    /// @return empty if the id is unknown
+    Optional<Details> describe(String id);
+
+    /// Counts the calls. In a large store the answer may be some seconds old.
+    ///
+    /// @return the numbers
+    Counts counts();
+
+    /// Runs a failed or cancelled call again, from its first attempt, also if its function is not idempotent.
+    ///
+    /// Finished steps keep their outcomes, except the one whose exception the call has let escape. Steps that were
+    /// cancelled with the call run again if that is safe.
+    ///
+    /// @param id the call, or a step of a call that has failed
+    /// @throws DurableException if the call has not failed
+    void retry(String id);
+
+    /// Cancels a call and its steps. One that has not started ends at once. A running one is asked to stop, and may
+    /// still succeed. A dead letter becomes cancelled, and releases its key.
+    ///
+    /// @param id the call
+    /// @return false if it had already succeeded or been cancelled
+    boolean cancel(String id);
+
+    /// Deletes a call that has ended, with its steps. Its id is free afterwards.
+    ///
+    /// @param id the call, or a step of a call that has failed
+    /// @throws DurableException if the call has not ended
+    void delete(String id);
+
+    /// Sends a signal whose value is JSON: see [Submitter#signal].
+    ///
+    /// @param id the call
+    /// @param name the name that the call awaits
+    /// @param json one value other than `null`
+    /// @return whether this is the value that counts
+    boolean signal(String id, String name, String json);
+
+    /// Stops starting the calls of a function, on all workers and also after restarts. Running calls continue.
+    ///
+    /// @param function its name, or [#ALL_FUNCTIONS]
+    /// @return false if it was already paused
+    boolean pause(String function);
+
+    /// Ends a [#pause].
+    ///
+    /// @param function the same text as for the pause
+    /// @return false if it was not paused
+    boolean resume(String function);
+
+    /// Lists what is paused.
+    ///
+    /// @return names of functions, and perhaps [#ALL_FUNCTIONS], in order
+    List<String> paused();
+
+    /// Lists the schedules.
+    ///
+    /// @return in the order of their names
+    List<Schedule> schedules();
+
+    /// Lists the limits.
+    ///
+    /// @return by their names, in order
+    Map<String, Limit> limits();
+}

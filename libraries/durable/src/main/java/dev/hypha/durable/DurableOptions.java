@@ -1,0 +1,126 @@
+package dev.hypha.durable;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/// The store of a runtime's durable calls, for [Durable#start]. Immutable. What is not set here comes from the keys
+/// `durable.*` of the runtime's configuration, or has their defaults.
+public final class DurableOptions {
+    private final Map<String, String> settings;
+    private final @Nullable DataSource dataSource;
+    private final @Nullable Transactions transactions;
+
+    /// The transactions of a framework, which `submit` and `signal` join without [Durable#in].
+    public interface Transactions {
+        /// Returns the connection of the current thread's transaction. Hypha neither commits nor closes it.
+        ///
+        /// @return empty outside a transaction
+        Optional<Connection> current();
+
+        /// Runs an action after the current transaction has committed. Without this, workers find its calls a quarter
+        /// of a second later.
+        ///
+        /// @param action wakes the workers; quick
+        default void afterCommit(Runnable action) {}
+    }
+
+    private DurableOptions(
+            Map<String, String> settings, @Nullable DataSource dataSource, @Nullable Transactions transactions) {
+        this.settings = Map.copyOf(settings);
+        this.dataSource = dataSource;
+        this.transactions = transactions;
+    }
+
+    /// A SQLite file, for the processes of one machine.
+    ///
+    /// @param file on a local disk; it and its folder are created if they are missing
+    /// @return the options
+    public static DurableOptions sqlite(Path file) {
+        return new DurableOptions(Map.of("durable.path", file.toAbsolutePath().toString()), null, null);
+    }
+
+    /// The application's own database. A worker keeps one of its connections for its lease, so that a busy pool
+    /// cannot make it lose its calls.
+    ///
+    /// @param dataSource of PostgreSQL or of a SQLite file. Each connection must be independent of the thread's
+    ///     transaction. Hypha does not close it
+    /// @return the options
+    public static DurableOptions dataSource(DataSource dataSource) {
+        return new DurableOptions(Map.of(), Objects.requireNonNull(dataSource, "dataSource"), null);
+    }
+
+    /// The same options, joining the transactions of a framework.
+    ///
+    /// @param given transactions in the database of the store
+    /// @return the new options
+    public DurableOptions joining(Transactions given) {
+        return new DurableOptions(settings, dataSource, Objects.requireNonNull(given, "given"));
+    }
+
+    /// The same options with another `durable.concurrency`.
+    ///
+    /// @param calls how many durable calls a worker runs at once; 0 for a node that only submits
+    /// @return the new options
+    public DurableOptions concurrency(int calls) {
+        if (calls < 0) {
+            throw new IllegalArgumentException("concurrency must not be negative, was " + calls);
+        }
+        return with("durable.concurrency", calls);
+    }
+
+    /// The same options with another `durable.lease`.
+    ///
+    /// @param lease how long a worker may be silent before others take over its calls; from a second to a day
+    /// @return the new options
+    public DurableOptions lease(Duration lease) {
+        if (lease.compareTo(Duration.ofSeconds(1)) < 0 || lease.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("the lease must be from 1s to 1d, was " + lease);
+        }
+        return with("durable.lease", lease);
+    }
+
+    /// The same options with another `durable.retention`.
+    ///
+    /// @param retention how long calls that have succeeded or were cancelled stay; at least a minute
+    /// @return the new options
+    public DurableOptions retention(Duration retention) {
+        if (retention.compareTo(Duration.ofMinutes(1)) < 0) {
+            throw new IllegalArgumentException("the retention must be at least 1m, was " + retention);
+        }
+        return with("durable.retention", retention);
+    }
+
+    private DurableOptions with(String key, Object value) {
+        Map<String, String> changed = new HashMap<>(settings);
+        changed.put(key, value.toString());
+        return new DurableOptions(changed, dataSource, transactions);
+    }
+
+    /// What is set, as keys of the configuration.
+    ///
+    /// @return such as `durable.lease` with `PT15S`
+    public Map<String, String> settings() {
+        return settings;
+    }
+
+    /// The application's database.
+    ///
+    /// @return empty for [#sqlite]
+    public Optional<DataSource> dataSource() {
+        return Optional.ofNullable(dataSource);
+    }
+
+    /// The transactions of [#joining].
+    ///
+    /// @return empty if there are none
+    public Optional<Transactions> transactions() {
+        return Optional.ofNullable(transactions);
+    }
+}

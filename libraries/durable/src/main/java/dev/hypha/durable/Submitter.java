@@ -1,0 +1,42 @@
+package dev.hypha.durable;
+
+import dev.hypha.Call;
+
+/// Stores calls and signals: [Durable] itself, or its view of the application's transaction ([Durable#in]).
+public interface Submitter {
+    /// Stores a call, which a worker starts as soon as it can.
+    ///
+    /// @param <R> the type of the result
+    /// @param id as for [#submit(String, Call, Start)]
+    /// @param call what to run
+    /// @return the stored call
+    default <R> Submitted<R> submit(String id, Call<R> call) {
+        return submit(id, call, Start.NOW);
+    }
+
+    /// Stores a call. Outside a transaction of the application, the call is committed when this returns.
+    ///
+    /// An id that the store knows returns the first call, with that call's options. So it is always safe to submit
+    /// again after an error. The id is free again when the call has been deleted, which happens to a success after
+    /// `durable.retention`.
+    ///
+    /// @param <R> the type of the result
+    /// @param id 1 to 256 characters, without control characters, and not beginning with `hypha:`. Operators see it
+    /// @param call what to run, with at most 1 MB of arguments
+    /// @param start when it may start
+    /// @return the stored call
+    /// @throws DurableException if the id is known with another function or other arguments, the call has an option
+    ///     that cannot be stored, or the store is unavailable
+    <R> Submitted<R> submit(String id, Call<R> call, Start start);
+
+    /// Gives a value to a call's [Durable#await], also before the call has reached it. The first value of a name
+    /// counts.
+    ///
+    /// @param id the call
+    /// @param name the name that the call awaits
+    /// @param value stored as JSON of at most 1 MB
+    /// @return whether this is the value that counts; false if there is another one, the time of the `await` is
+    ///     over, or the call has succeeded or was cancelled
+    /// @throws DurableException if there is no such call, or the store is unavailable
+    boolean signal(String id, String name, Object value);
+}

@@ -1,0 +1,138 @@
+package dev.hypha.durable.internal.data;
+
+import dev.hypha.Call;
+import dev.hypha.Strategy;
+import dev.hypha.ThrowableData;
+import dev.hypha.durable.DurableException;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A [Call] as it is stored.
+///
+/// @param options the JSON of [StoredOptions]
+public record EncodedCall(CallKind kind, String options, CheckedBytes arguments) {
+    public static final int ARGUMENT_BYTES_MAX = 1 << 20;
+    private static final int FIRST_BYTES = 128;
+
+    /// @param ancestorLanes the lanes that the ancestors of a step hold
+    /// @throws DurableException if the call cannot be stored
+    public static EncodedCall of(Call<?> call, List<String> ancestorLanes, ValueCodec values) {
+        refuseIf(call.retries().hasConditions(), call, "RetryRules.unless", "name exceptions with except(...)");
+        refuseIf(
+                !call.placement().strategy().equals(Strategy.LEAST_LOADED),
+                call,
+                "a placement's strategy",
+                "workers take calls themselves, so select them by labels, or keep an order with a Limit");
+        refuseIf(call.options().idempotencyKey().isPresent(), call, "an idempotencyKey", "its id does the same");
+        refuseIf(call.options().resumedFrom().isPresent(), call, "Call.resuming", "pass the state as an argument");
+        CheckedBytes arguments;
+        try {
+            arguments = write(call.function(), call.arguments(), values);
+        } catch (RuntimeException e) {
+            throw Errors.badValue("the arguments of " + call.function().name() + " cannot be stored: " + reason(e));
+        }
+        EncodedCall encoded = new EncodedCall(CallKind.of(call), StoredOptions.write(call, ancestorLanes), arguments);
+        encoded.checkSize();
+        return encoded;
+    }
+
+    public void checkSize() {
+        if (arguments.size() > ARGUMENT_BYTES_MAX) {
+            throw Errors.tooLarge("the arguments of " + kind.function(), arguments.size(), ARGUMENT_BYTES_MAX);
+        }
+        int optionBytes = options.length() + kind.placement().length();
+        if (optionBytes > ARGUMENT_BYTES_MAX) {
+            throw Errors.tooLarge("the options of " + kind.function(), optionBytes, ARGUMENT_BYTES_MAX);
+        }
+    }
+
+    private static void refuseIf(boolean present, Call<?> call, String option, String remedy) {
+        if (present) {
+            throw new DurableException(
+                    DurableException.Kind.INVALID,
+                    "HYP-DUR-005",
+                    "the call of " + call.function().name() + " has " + option + ", which a durable call cannot have; "
+                            + remedy);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the arguments were made by or for this function
+    private static CheckedBytes write(FunctionDescriptor<?, ?> function, Object arguments, ValueCodec values) {
+        WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
+        ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out);
+        return CheckedBytes.of(out.buffer().flip());
+    }
+
+    /// Makes the call again.
+    ///
+    /// @param function the one whose id is stored
+    /// @throws DurableException if the row is damaged, or this version of the code cannot read it
+    public <A, R> Call<R> read(FunctionDescriptor<A, R> function, ValueCodec values) {
+        ByteBuffer content = arguments.content("the arguments");
+        A read;
+        try {
+            WireReader in = new WireReader(values, content);
+            read = function.readArguments(in);
+            in.expectEnd();
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            throw new DurableException(
+                    DurableException.Kind.UNUSABLE,
+                    "HYP-DUR-019",
+                    "this version of " + function.name() + " cannot read the stored arguments: " + reason(e)
+                            + ". Deploy a version that can, and retry the call");
+        }
+        try {
+            Call<R> call = StoredOptions.read(options).applyTo(Call.of(function, read));
+            call = kind.priority() == 0 ? call : call.priority(kind.priority());
+            return kind.placement().isEmpty() ? call : call.on(kind.readPlacement());
+        } catch (RuntimeException e) {
+            throw Errors.damaged("the options of the call cannot be read (" + reason(e) + ")");
+        }
+    }
+
+    /// Whether this is the same function with equal arguments. Their bytes may differ, such as by the order of a set
+    /// or the version of a record.
+    public boolean isSameAs(EncodedCall other, Call<?> otherCall, ValueCodec values) {
+        if (kind.functionId() != other.kind.functionId()) {
+            return false;
+        }
+        if (arguments.equals(other.arguments)) {
+            return true;
+        }
+        Object mine = read(otherCall.function(), values).arguments();
+        return mine.equals(otherCall.arguments())
+                || write(otherCall.function(), mine, values).equals(other.arguments);
+    }
+
+    /// The options for people.
+    public String describeOptions() {
+        List<String> parts = new ArrayList<>();
+        try {
+            StoredOptions stored = StoredOptions.read(options);
+            stored.name().ifPresent(name -> parts.add("named " + name));
+            if (!kind.placement().isEmpty()) {
+                parts.add("on " + kind.readPlacement());
+            }
+            stored.timeout().ifPresent(time -> parts.add("within " + time));
+            stored.retries().ifPresent(retries -> {
+                parts.add("up to " + retries.policy().attempts() + " attempts"
+                        + (retries.except().isEmpty() ? "" : " except " + String.join(", ", retries.except())));
+            });
+        } catch (RuntimeException e) {
+            parts.add("damaged");
+        }
+        if (kind.priority() != 0) {
+            parts.add("priority " + kind.priority());
+        }
+        return String.join(", ", parts);
+    }
+
+    static String reason(Throwable e) {
+        return ThrowableData.of(e).headline();
+    }
+}

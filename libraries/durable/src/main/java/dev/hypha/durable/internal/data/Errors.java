@@ -1,0 +1,66 @@
+package dev.hypha.durable.internal.data;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableException.Kind;
+
+/// The exceptions that several classes throw.
+public final class Errors {
+    public static final String NO_STORE = "HYP-DUR-001";
+    public static final String DAMAGED = "HYP-DUR-009";
+    public static final String OTHER_STORE = "HYP-DUR-011";
+
+    private Errors() {}
+
+    public static DurableException noStore(String who) {
+        return new DurableException(
+                Kind.UNUSABLE,
+                NO_STORE,
+                who + " has a store for durable calls; set durable.path or durable.url on the workers, or call"
+                        + " Durable.start");
+    }
+
+    public static DurableException unavailable(String what) {
+        return new DurableException(
+                Kind.UNAVAILABLE,
+                "HYP-DUR-002",
+                what + ". The request may have been carried out; it is safe to submit the same id again");
+    }
+
+    public static DurableException tooLarge(String what, long bytes, int most) {
+        return new DurableException(
+                Kind.INVALID,
+                "HYP-DUR-004",
+                what + " would take " + bytes + " bytes, and may take " + most
+                        + "; store the data elsewhere, and pass where it is");
+    }
+
+    public static DurableException unknown(String id) {
+        return new DurableException(
+                Kind.NOT_FOUND,
+                "HYP-DUR-007",
+                "no durable call has the id '" + id + "'. It was never submitted, its transaction has not committed,"
+                        + " or it was deleted; 'hypha durable ls' lists the calls");
+    }
+
+    public static DurableException wrongState(String what) {
+        return new DurableException(Kind.CONFLICT, "HYP-DUR-008", what);
+    }
+
+    public static DurableException damaged(String what) {
+        return new DurableException(
+                Kind.UNUSABLE, DAMAGED, what + "; restore the data from a backup, or delete it and submit it again");
+    }
+
+    public static DurableException otherStore(String what) {
+        return new DurableException(
+                Kind.UNUSABLE, OTHER_STORE, what + "; give all nodes the same database and schema, or the same file");
+    }
+
+    public static DurableException badValue(String what) {
+        return new DurableException(Kind.INVALID, "HYP-DUR-015", what);
+    }
+
+    public static DurableException closed() {
+        return new DurableException(Kind.UNUSABLE, "HYP-RUN-001", "the runtime is closed");
+    }
+}

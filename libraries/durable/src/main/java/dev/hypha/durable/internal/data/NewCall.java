@@ -1,0 +1,18 @@
+package dev.hypha.durable.internal.data;
+
+import dev.hypha.durable.Start;
+import java.util.List;
+import java.util.Optional;
+
+/// A call that is to be stored.
+///
+/// @param lane its limit and key
+public record NewCall(String id, EncodedCall call, Timing timing, Optional<String> lane, Origin origin) {
+    public static Optional<String> laneOf(Start start) {
+        return start.limit().map(limit -> Names.lane(limit, start.key().orElseThrow()));
+    }
+
+    public NewCall onBehalfOf(List<String> callers) {
+        return new NewCall(id, call, timing, lane, new Origin(origin.node(), callers, origin.trace()));
+    }
+}

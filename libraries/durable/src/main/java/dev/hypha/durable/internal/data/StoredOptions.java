@@ -1,0 +1,58 @@
+package dev.hypha.durable.internal.data;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hypha.Call;
+import dev.hypha.RetryPolicy;
+import dev.hypha.RetryRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The options of a call that do not decide who claims it.
+///
+/// @param ancestorLanes the lanes that the ancestors of a step hold
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record StoredOptions(
+        Optional<String> name,
+        Optional<Duration> timeout,
+        Optional<Retries> retries,
+        Optional<List<String>> ancestorLanes) {
+    private static final String EMPTY_JSON = "{}";
+    private static final StoredOptions EMPTY =
+            new StoredOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /// The parts of [RetryRules] that are data.
+    public record Retries(RetryPolicy policy, List<String> except, boolean evenIfChildrenGaveUp) {
+        RetryRules rules() {
+            RetryRules rules = RetryRules.of(policy);
+            rules = except.isEmpty() ? rules : rules.except(except.toArray(String[]::new));
+            return evenIfChildrenGaveUp ? rules.evenIfChildrenGaveUp() : rules;
+        }
+    }
+
+    static String write(Call<?> call, List<String> ancestorLanes) {
+        RetryRules rules = call.retries();
+        boolean plain = rules.policy().equals(RetryPolicy.NEVER)
+                && rules.exceptedClassNames().isEmpty();
+        StoredOptions options = new StoredOptions(
+                call.name(),
+                call.timeout(),
+                plain
+                        ? Optional.empty()
+                        : Optional.of(new Retries(
+                                rules.policy(), rules.exceptedClassNames(), rules.retriesIfChildrenGaveUp())),
+                ancestorLanes.isEmpty() ? Optional.empty() : Optional.of(ancestorLanes));
+        return options.equals(EMPTY) ? EMPTY_JSON : Json.write(options);
+    }
+
+    /// @throws IllegalArgumentException if the text is damaged
+    public static StoredOptions read(String json) {
+        return json.equals(EMPTY_JSON) ? EMPTY : Json.read(json, StoredOptions.class);
+    }
+
+    <R> Call<R> applyTo(Call<R> bare) {
+        Call<R> call = name.isPresent() ? bare.named(name.get()) : bare;
+        call = timeout.isPresent() ? call.within(timeout.get()) : call;
+        return retries.isPresent() ? call.retrying(retries.get().rules()) : call;
+    }
+}

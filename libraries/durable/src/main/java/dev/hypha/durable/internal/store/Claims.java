@@ -1,0 +1,217 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.Failure;
+import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.StoredFailure;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Finds calls that are due, and gives them to a worker.
+public final class Claims {
+    /// One row for each fact. The queues are found by jumping through the index, so that their lengths do not matter.
+    private static final String LOOK = """
+            WITH RECURSIVE queues (queue) AS (
+                SELECT min(queue) FROM $queue WHERE state = 'ready'
+                UNION ALL
+                SELECT (SELECT min(queue) FROM $queue WHERE state = 'ready' AND queue > queues.queue)
+                FROM queues WHERE queues.queue IS NOT NULL)
+            SELECT 'queue' AS fact, queue AS number,
+                (SELECT due FROM $queue WHERE state = 'ready' AND queue = queues.queue ORDER BY due LIMIT 1) AS other,
+                '' AS name
+            FROM queues WHERE queue IS NOT NULL
+            UNION ALL SELECT 'now', {now}, 0, ''
+            UNION ALL SELECT 'limits', (SELECT min(due) FROM $queue WHERE state = 'arrived'), 0, ''
+            UNION ALL SELECT 'limits', (SELECT min(due) FROM $pokes), 0, ''
+            UNION ALL SELECT 'alone', seq, queue, '' FROM $queue WHERE state = 'alone' AND due <= {now}
+                AND COALESCE(owner, 0) = 0
+            UNION ALL SELECT 'pause', 0, 0, function_name FROM $pauses
+            UNION ALL SELECT 'notice', seq, 0, '' FROM $notices n
+                WHERE (SELECT owner FROM $queue WHERE seq = n.seq) = ?
+            """;
+
+    private static final String MAY_START = """
+            (expires IS NULL OR runs > 0 OR expires > {now})
+            AND EXISTS (SELECT 1 FROM $leases WHERE id = ?)
+            AND NOT EXISTS (SELECT 1 FROM $pauses WHERE function_name IN ('*', ?))
+            """;
+
+    private final Database database;
+
+    /// What there is to do.
+    ///
+    /// @param now the store's time
+    /// @param queues when the first call of each queue is due
+    /// @param limitsDue when [Limits#admit] has work
+    /// @param suspects the calls that must run alone, with their queues
+    /// @param notices the worker's own calls that were signalled or cancelled
+    public record Look(
+            long now,
+            Map<Long, Long> queues,
+            OptionalLong limitsDue,
+            Map<Long, Long> suspects,
+            Set<String> paused,
+            Set<Long> notices) {}
+
+    /// Who claims.
+    ///
+    /// @param function the name of the function whose calls are claimed
+    /// @param repeatable whether the worker's version of it is idempotent
+    public record Claimer(long lease, String node, String function, boolean repeatable) {}
+
+    /// The rows that are to be claimed.
+    record Wish(Claimer by, String condition, List<Object> values) {
+        Object[] parameters() {
+            return Dialect.concat(new Object[] {by.lease(), by.node(), by.repeatable()}, values.toArray());
+        }
+    }
+
+    private record Fact(String fact, OptionalLong number, long other, String name) {}
+
+    Claims(Database database) {
+        this.database = database;
+    }
+
+    public Look look(long lease) {
+        List<Fact> facts = database.read(sql -> sql.query(
+                LOOK,
+                row -> new Fact(
+                        row.getString("fact"),
+                        Sql.optionalLong(row, "number"),
+                        row.getLong("other"),
+                        row.getString("name")),
+                lease));
+        long now = 0;
+        OptionalLong limitsDue = OptionalLong.empty();
+        Map<Long, Long> queues = new HashMap<>();
+        Map<Long, Long> suspects = new TreeMap<>();
+        Set<String> paused = new HashSet<>();
+        Set<Long> notices = new HashSet<>();
+        for (Fact each : facts) {
+            if (each.number().isEmpty()) {
+                continue;
+            }
+            long number = each.number().getAsLong();
+            switch (each.fact()) {
+                case "now" -> now = number;
+                case "queue" -> queues.put(number, each.other());
+                case "limits" -> limitsDue = OptionalLong.of(Math.min(number, limitsDue.orElse(number)));
+                case "alone" -> suspects.put(number, each.other());
+                case "pause" -> paused.add(each.name());
+                default -> notices.add(number);
+            }
+        }
+        return new Look(now, queues, limitsDue, suspects, paused, notices);
+    }
+
+    /// Reads what the calls of a queue have in common. A call whose row does not fit its queue becomes a dead letter.
+    ///
+    /// @return empty if the queue has no call that could be claimed
+    public Optional<CallKind> kindOf(long queue) {
+        while (true) {
+            Optional<Map.Entry<Long, CallKind>> sample = database.read(
+                    sql -> sql.first("""
+                    SELECT q.seq, function_id, function_name, priority, placement
+                    FROM (SELECT COALESCE(
+                            (SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? ORDER BY due LIMIT 1),
+                            (SELECT seq FROM $queue WHERE state = 'alone' AND queue = ? ORDER BY due LIMIT 1)) AS seq) q
+                        LEFT JOIN $calls c ON c.seq = q.seq
+                    WHERE q.seq IS NOT NULL
+                    """, row -> Map.entry(row.getLong("seq"), Claim.readKind(row)), queue, queue));
+            if (sample.isEmpty() || isIntact(sample.get().getValue(), queue)) {
+                return sample.map(Map.Entry::getValue);
+            }
+            Failure failure =
+                    StoredFailure.of(Errors.damaged("the function or placement of the call is damaged"), false);
+            var _ = database.transaction(sql -> {
+                Optional<LiveRow> row = LiveRow.lock(sql, sample.get().getKey());
+                if (row.isPresent() && !row.get().isRunning()) {
+                    new Endings(sql).fail(row.get(), failure, OptionalLong.empty());
+                }
+                return true;
+            });
+        }
+    }
+
+    private static boolean isIntact(CallKind kind, long queue) {
+        try {
+            var _ = kind.readPlacement();
+            return kind.queue() == queue;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /// Claims the calls of a queue that have been due for the longest time. If this throws, they may be claimed
+    /// nevertheless: see [#owned].
+    public List<Claim> claim(Claimer by, long queue, int most) {
+        return claim(new Wish(
+                by,
+                "seq {among} SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? AND due <= {now} AND "
+                        + MAY_START + " ORDER BY due, seq LIMIT ? {skip} {end}",
+                List.of(queue, by.lease(), by.function(), most)));
+    }
+
+    /// Keeps other workers away from a call that must run alone, while this one lets its own calls end.
+    public boolean reserve(long lease, long seq) {
+        return database.single(sql -> sql.update(
+                        "UPDATE $queue SET owner = ? WHERE seq = ? AND state = 'alone' AND owner IS NULL", lease, seq))
+                > 0;
+    }
+
+    /// Gives up a reservation.
+    public void unreserve(long lease, long seq) {
+        var _ = database.single(sql -> sql.update(
+                "UPDATE $queue SET owner = NULL WHERE seq = ? AND state = 'alone' AND owner = ?", seq, lease));
+    }
+
+    /// Claims a call that is reserved.
+    public List<Claim> claimReserved(Claimer by, long seq) {
+        return claim(new Wish(
+                by,
+                "seq {among} SELECT seq FROM $queue WHERE seq = ? AND state = 'alone' AND owner = ? AND " + MAY_START
+                        + " {skip} {end}",
+                List.of(seq, by.lease(), by.lease(), by.function())));
+    }
+
+    private List<Claim> claim(Wish wish) {
+        return database.single(sql -> sql.dialect().claim(sql, wish));
+    }
+
+    /// The runs that the store has under a lease.
+    ///
+    /// @return true for a run, false for a reservation
+    public Map<RunId, Boolean> owned(long lease) {
+        Map<RunId, Boolean> owned = new HashMap<>();
+        database.read(sql -> sql.query(
+                        "SELECT seq, token, state FROM $queue WHERE owner = ?",
+                        row -> Map.entry(
+                                new RunId(row.getLong(1), row.getLong(2)),
+                                row.getString(3).equals("running")),
+                        lease))
+                .forEach(each -> owned.put(each.getKey(), each.getValue()));
+        return owned;
+    }
+
+    /// Removes the notices of some calls.
+    ///
+    /// @return those of the calls that are cancelled
+    public long[] takeNotices(Collection<Long> seqs) {
+        long[] all = Sql.array(seqs);
+        // In this order, a cancellation between the two statements leaves its notice.
+        var _ = database.single(sql -> sql.update("DELETE FROM $notices WHERE seq {in}", all));
+        return database.read(sql -> sql.longs("SELECT seq FROM $queue WHERE seq {in} AND cancel > 0", all));
+    }
+
+    /// The calls under a lease that are cancelled, for a worker that may have missed their notices.
+    public long[] cancelled(long lease) {
+        return database.read(sql -> sql.longs("SELECT seq FROM $queue WHERE owner = ? AND cancel > 0", lease));
+    }
+}

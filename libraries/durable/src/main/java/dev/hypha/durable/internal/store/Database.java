@@ -1,0 +1,112 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.DurableException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/// The connections to one database. Thread safe. Every method throws [DurableException] instead of an `SQLException`.
+public abstract class Database implements AutoCloseable {
+    /// How long a statement may take, or wait for a lock.
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int TRIES_MAX = 5;
+
+    private final String name;
+
+    /// Statements. They may be run again, so they must change nothing but the database.
+    interface Work<T> {
+        T run(Sql sql) throws SQLException;
+    }
+
+    /// How the statements of a [Work] are grouped.
+    enum Mode {
+        /// They only read, each by itself.
+        READ,
+        /// PostgreSQL needs one writing statement, whose plan is fixed.
+        INSERT,
+        /// PostgreSQL needs one writing statement.
+        SINGLE,
+        /// They are one transaction.
+        TRANSACTION
+    }
+
+    Database(String name) {
+        this.name = name;
+    }
+
+    /// Opens a SQLite file, and creates it if necessary.
+    public static Database sqlite(Path file) {
+        return SqliteDatabase.open(file);
+    }
+
+    /// Opens a pool of connections to PostgreSQL.
+    public static Database postgres(String url, Optional<String> username, Optional<String> password) {
+        return PostgresDatabase.open(url, username, password);
+    }
+
+    /// Uses the database of an application. Of SQLite only the file is taken, because its writers must be in one line.
+    public static Database of(DataSource source) {
+        String file;
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            if (dialect instanceof PostgresDialect) {
+                return new PostgresDatabase("the application's database", source, () -> {});
+            }
+            file = new Sql(connection, dialect)
+                    .texts("SELECT COALESCE(file, '') FROM pragma_database_list WHERE name = 'main'")
+                    .getFirst();
+        } catch (SQLException e) {
+            throw SqlErrors.of("the application's database", e);
+        }
+        if (file.isEmpty()) {
+            throw new DurableException(
+                    DurableException.Kind.UNUSABLE,
+                    "HYP-DUR-020",
+                    "durable calls cannot be stored in a SQLite database that is only in memory; give it a file");
+        }
+        return sqlite(Path.of(file));
+    }
+
+    /// Where the database is, without secrets.
+    public final String name() {
+        return name;
+    }
+
+    final <T> T read(Work<T> work) {
+        return run(Mode.READ, true, work);
+    }
+
+    final <T> T single(Work<T> work) {
+        return run(Mode.SINGLE, false, work);
+    }
+
+    final <T> T transaction(Work<T> work) {
+        return run(Mode.TRANSACTION, false, work);
+    }
+
+    /// @param repeatable whether the work may be done again if it is unknown whether it has committed
+    final <T> T run(Mode mode, boolean repeatable, Work<T> work) {
+        for (int tries = 1; ; tries++) {
+            try {
+                return runOnce(mode, work);
+            } catch (SQLException e) {
+                boolean again = SqlErrors.isConflict(e) || (repeatable && SqlErrors.isCutOff(e));
+                if (!again || tries == TRIES_MAX || Thread.currentThread().isInterrupted()) {
+                    throw SqlErrors.of(name, e);
+                }
+            }
+        }
+    }
+
+    abstract <T> T runOnce(Mode mode, Work<T> work) throws SQLException;
+
+    /// Returns access for one thread that does not wait for the connections of others. It is closed with this one.
+    abstract Database reserved();
+
+    @Override
+    public abstract void close();
+}

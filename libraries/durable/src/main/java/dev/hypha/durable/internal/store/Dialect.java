@@ -1,0 +1,132 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.Origin;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// What differs between the databases: some words of [Sql], and the three operations that every call goes through,
+/// which PostgreSQL does in one statement each.
+abstract class Dialect {
+    /// Parameters: [#callParameters].
+    static final String INSERT_CALL = """
+            INSERT INTO $calls (id, parent, function_id, function_name, priority, placement, options, arguments, lane,
+                    callers, trace, origin, submitted, due)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, {clock} + clock_offset, COALESCE(?, {clock} + clock_offset + ?)
+            FROM $meta WHERE store_id = ? AND version = {version}
+            ON CONFLICT (id) DO NOTHING
+            """;
+
+    /// Needs a table with the new call. Parameters: the queue and the longest wait.
+    ///
+    /// A limited call without a delay is due at 0, so that a clock that steps back cannot change the order of a
+    key.
+    static final String ENQUEUE = """
+            INSERT INTO $queue (seq, queue, step, lane, state, due, expires)
+            SELECT seq, ?, CASE WHEN parent IS NULL THEN 0 ELSE 1 END, lane,
+                CASE WHEN lane IS NULL THEN 'ready' ELSE 'arrived' END,
+                CASE WHEN due > submitted THEN due WHEN lane IS NULL THEN submitted ELSE 0 END, due + ?
+            """;
+
+    /// Needs the condition of a [Claims.Wish]. Parameters: lease, node, repeatable.
+    static final String CLAIM = """
+            UPDATE $queue SET state = 'running', owner = ?, node = ?, repeatable = ?, token = {next token},
+                runs = runs + 1
+            WHERE
+            """;
+
+    /// The columns of [Claim#read], from a claimed row `q`.
+    static final String CLAIMED = """
+            q.seq, q.token, q.attempt, q.lane, q.checkpoint, c.id, c.function_id, c.function_name, c.priority,
+            c.placement, c.options, c.arguments, c.callers, c.trace, c.origin, c.due
+            """;
+
+    private final Map<String, String> words;
+    private final Map<String, String> expanded = new ConcurrentHashMap<>();
+
+    Dialect(Map<String, String> words) {
+        this.words = words;
+    }
+
+    static Dialect of(Connection connection) throws SQLException {
+        String product = connection.getMetaData().getDatabaseProductName();
+        return switch (product) {
+            case "PostgreSQL" -> PostgresDialect.INSTANCE;
+            case "SQLite" -> SqliteDialect.INSTANCE;
+            default ->
+                throw new DurableException(
+                        DurableException.Kind.UNUSABLE,
+                        "HYP-DUR-020",
+                        "durable calls cannot be stored in " + product + "; use PostgreSQL, or set durable.path");
+        };
+    }
+
+    final String expand(String text) {
+        return expanded.computeIfAbsent(text, _ -> {
+            String sql = text.replace("{now}", "(SELECT {clock} + clock_offset FROM $meta)")
+                    .replace("{version}", String.valueOf(Schema.VERSION));
+            for (var word : words.entrySet()) {
+                sql = sql.replace("{" + word.getKey() + "}", word.getValue());
+            }
+            return sql.replace("$", "hypha_durable_");
+        });
+    }
+
+    static Object[] callParameters(NewCall call, OptionalLong parent, String storeId) {
+        CallKind kind = call.call().kind();
+        return new Object[] {
+            call.id(),
+            parent,
+            kind.functionId(),
+            kind.function(),
+            kind.priority(),
+            kind.placement(),
+            call.call().options(),
+            call.call().arguments(),
+            call.lane(),
+            Origin.writeCallers(call.origin().callers()),
+            call.origin().writeTrace(),
+            call.origin().node(),
+            call.timing().at(),
+            call.timing().delay(),
+            storeId
+        };
+    }
+
+    static Object[] concat(Object[] first, Object... more) {
+        return Stream.concat(Stream.of(first), Stream.of(more)).toArray();
+    }
+
+    /// Converts an array to what the driver takes as a parameter.
+    abstract Object array(Object array);
+
+    abstract boolean hasTables(Sql sql) throws SQLException;
+
+    /// Waits until no other transaction has called this method.
+    abstract void excludeOthers(Sql sql) throws SQLException;
+
+    /// Stores a call.
+    ///
+    /// @return its number; empty if the id is known, or the tables have another id or version
+    abstract OptionalLong insert(Sql sql, NewCall call, OptionalLong parent, String storeId) throws SQLException;
+
+    abstract List<Claim> claim(Sql sql, Claims.Wish wish) throws SQLException;
+
+    /// Records the results of calls that have no steps.
+    ///
+    /// @param results of different calls
+    /// @return the numbers of the calls that were ended
+    abstract long[] succeed(Sql sql, List<Report.Succeeded> results) throws SQLException;
+
+    /// Runs work on the application's connection, so that all of it or nothing becomes part of the transaction.
+    ///
+    /// @param single whether PostgreSQL needs only one writing statement for it
+    abstract <T> T joining(Connection connection, boolean single, Database.Work<T> work) throws SQLException;
+}

@@ -1,0 +1,209 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.Failure;
+import dev.hypha.NodeId;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.StoredFailure;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+
+/// Ends calls and runs within one transaction, with all that follows: keys are released, and steps are cancelled.
+final class Endings {
+    /// After this number of crashes without progress a call runs alone.
+    static final int CRASHES_ALONE = 2;
+
+    private static final int CRASHES_MAX = 3;
+
+    private final Sql sql;
+
+    /// The calls whose steps are still to be cancelled. A list instead of recursion, because steps may nest deeply.
+    private final Queue<Long> parents = new ArrayDeque<>();
+
+    Endings(Sql sql) {
+        this.sql = sql;
+    }
+
+    void succeed(LiveRow row, CheckedBytes result) throws SQLException {
+        sql.update("""
+                INSERT INTO $outcomes (seq, step, state, ended, attempt, node, result)
+                VALUES (?, ?, 'SUCCEEDED', {now}, ?, ?, ?) ON CONFLICT (seq) DO NOTHING
+                """, row.seq(), row.isStep(), row.attempt(), row.node(), result);
+        remove(row);
+        cancelSteps();
+    }
+
+    /// A call that was to be cancelled counts as cancelled, whatever its function has made of that.
+    void fail(LiveRow row, Failure failure, OptionalLong cause) throws SQLException {
+        if (failure instanceof Failure.Cancelled cancelled) {
+            endCancelled(row, row.cancel(), cancelled);
+        } else if (row.cancel() != 0) {
+            endCancelled(row, row.cancel(), new Failure.Cancelled(failure.mayHaveRun() || row.runs() > 1, false));
+        } else {
+            recordFailure(row, CallState.FAILED, failure, cause, false);
+            // The failure of a step is for its parent to handle.
+            if (row.holds() && !row.isStep()) {
+                keepKey(row);
+            } else {
+                remove(row);
+            }
+        }
+        cancelSteps();
+    }
+
+    private void keepKey(LiveRow row) throws SQLException {
+        sql.update("""
+                UPDATE $queue SET state = 'dead', owner = NULL, expires = NULL, waiting = NULL, checkpoint = NULL
+                WHERE seq = ?
+                """, row.seq());
+        poke(row); // the limit may have stopped being ordered
+        if (row.hasSteps()) {
+            parents.add(row.seq());
+        }
+    }
+
+    private void endCancelled(LiveRow row, int cancel, Failure.Cancelled failure) throws SQLException {
+        boolean followsParent = cancel == LiveRow.CANCELLED_WITH_PARENT && (!failure.started() || row.repeatable());
+        recordFailure(row, CallState.CANCELLED, failure, OptionalLong.empty(), followsParent);
+        remove(row);
+    }
+
+    private void recordFailure(LiveRow row, CallState state, Failure failure, OptionalLong cause, boolean followsParent)
+            throws SQLException {
+        sql.update(
+                """
+                INSERT INTO $outcomes (seq, step, state, ended, attempt, node, failure, cause, follows_parent)
+                VALUES (?, ?, ?, {now}, ?, ?, ?, ?, ?) ON CONFLICT (seq) DO NOTHING
+                """,
+                row.seq(),
+                row.isStep(),
+                state.name(),
+                row.attempt(),
+                row.node(),
+                StoredFailure.write(failure),
+                cause,
+                followsParent);
+    }
+
+    void remove(LiveRow row) throws SQLException {
+        sql.update("DELETE FROM $queue WHERE seq = ?", row.seq());
+        poke(row);
+        if (row.hasSteps()) {
+            parents.add(row.seq());
+        }
+    }
+
+    private void poke(LiveRow row) throws SQLException {
+        if (row.lane().isPresent()) {
+            sql.update("INSERT INTO $pokes (lane, due) VALUES (?, 0)", row.lane());
+        }
+    }
+
+    // ---- another run follows
+
+    void retry(LiveRow row, Failure failure, long pauseMillis) throws SQLException {
+        sql.update(
+                "UPDATE $queue SET attempt = attempt + 1, failure = ? WHERE seq = ?",
+                StoredFailure.write(failure),
+                row.seq());
+        requeue(row, true, List.of(), OptionalLong.of(pauseMillis));
+    }
+
+    /// @param started false if the function certainly has not run
+    void handBack(LiveRow row, boolean started) throws SQLException {
+        if (started && !row.repeatable()) {
+            fail(row, new Failure.Lost(nodeOf(row)), OptionalLong.empty());
+        } else {
+            requeue(row, started, row.lost(), OptionalLong.empty());
+        }
+    }
+
+    /// Ends a run whose worker has lost its lease.
+    void crashed(LiveRow row) throws SQLException {
+        if (!row.repeatable() || row.waiting()) { // a call that only waited has not caused the crash
+            handBack(row, true);
+            return;
+        }
+        List<String> lost = new ArrayList<>(row.lost());
+        lost.add(nodeOf(row).name());
+        if (lost.size() >= CRASHES_MAX) {
+            fail(row, new Failure.Poisoned(lost.stream().map(Endings::nodeNamed).toList()), OptionalLong.empty());
+        } else {
+            requeue(row, true, lost, OptionalLong.empty());
+        }
+    }
+
+    private static NodeId nodeOf(LiveRow row) {
+        return nodeNamed(row.node().orElse(""));
+    }
+
+    private static NodeId nodeNamed(String name) {
+        try {
+            return new NodeId(name);
+        } catch (IllegalArgumentException e) {
+            return new NodeId("unknown"); // a damaged name must not stop the recovery of other calls
+        }
+    }
+
+    /// A limited call passes its limit again, so that every start is counted.
+    ///
+    /// @param pauseMillis empty keeps the call's place in its queue
+    private void requeue(LiveRow row, boolean started, List<String> lost, OptionalLong pauseMillis)
+            throws SQLException {
+        if (row.cancel() != 0) {
+            fail(row, new Failure.Cancelled(started || row.runs() > 1, false), OptionalLong.empty());
+            return;
+        }
+        sql.update(
+                """
+                UPDATE $queue SET state = ?, due = COALESCE({now} + ?, due), runs = ?, crashes = ?, lost = ?,
+                    owner = NULL, waiting = NULL
+                WHERE seq = ?
+                """,
+                row.lane().isPresent() ? "arrived" : lost.size() >= CRASHES_ALONE ? "alone" : "ready",
+                pauseMillis,
+                started ? row.runs() : row.runs() - 1,
+                lost.size(),
+                String.join(",", lost),
+                row.seq());
+        poke(row);
+    }
+
+    // ---- cancelling
+
+    /// Cancels a call that has not ended, and all its steps.
+    void cancel(LiveRow row) throws SQLException {
+        cancelOne(row, LiveRow.CANCELLED);
+        cancelSteps();
+    }
+
+    private void cancelOne(LiveRow row, int cancel) throws SQLException {
+        if (!row.isRunning()) {
+            endCancelled(row, cancel, new Failure.Cancelled(row.runs() > 0, false));
+        } else if (row.cancel() == 0) {
+            sql.update("UPDATE $queue SET cancel = ? WHERE seq = ?", cancel, row.seq());
+            sql.update("INSERT INTO $notices (seq) VALUES (?)", row.seq());
+            if (row.hasSteps()) {
+                parents.add(row.seq());
+            }
+        }
+    }
+
+    private void cancelSteps() throws SQLException {
+        while (!parents.isEmpty()) {
+            for (long step : sql.longs(
+                    "SELECT seq FROM $calls c WHERE parent = ? AND (SELECT 1 FROM $queue WHERE seq = c.seq) = 1",
+                    parents.remove())) {
+                Optional<LiveRow> row = LiveRow.lock(sql, step);
+                if (row.isPresent()) {
+                    cancelOne(row.get(), LiveRow.CANCELLED_WITH_PARENT);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.hypha.durable.internal.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// A row of `queue`, locked until the transaction ends.
+///
+/// @param holds whether the call keeps its ordered key between its runs
+/// @param hasSteps whether it has ever submitted a step
+/// @param cancel 0, [#CANCELLED] or [#CANCELLED_WITH_PARENT]
+/// @param lost the workers that have crashed with it since its last progress
+record LiveRow(
+        long seq,
+        String state,
+        long token,
+        OptionalLong owner,
+        Optional<String> node,
+        Optional<String> lane,
+        int attempt,
+        int runs,
+        boolean isStep,
+        boolean hasSteps,
+        boolean holds,
+        boolean repeatable,
+        boolean waiting,
+        int cancel,
+        List<String> lost) {
+    static final int CANCELLED = 1;
+    static final int CANCELLED_WITH_PARENT = 2;
+
+    static Optional<LiveRow> lock(Sql sql, long seq) throws SQLException {
+        return sql.first("""
+                SELECT seq, state, token, owner, node, lane, attempt, runs, step, steps, holds, repeatable, waiting,
+                    cancel, lost
+                FROM $queue WHERE seq = ? {lock}
+                """, LiveRow::read, seq);
+    }
+
+    private static LiveRow read(ResultSet row) throws SQLException {
+        String lost = row.getString("lost");
+        return new LiveRow(
+                row.getLong("seq"),
+                row.getString("state"),
+                row.getLong("token"),
+                Sql.optionalLong(row, "owner"),
+                Sql.optional(row, "node"),
+                Sql.optional(row, "lane"),
+                row.getInt("attempt"),
+                row.getInt("runs"),
+                row.getInt("step") != 0,
+                row.getInt("steps") != 0,
+                row.getInt("holds") != 0,
+                row.getInt("repeatable") != 0,
+                row.getString("waiting") != null,
+                row.getInt("cancel"),
+                lost.isEmpty() ? List.of() : List.of(lost.split(",", -1)));
+    }
+
+    boolean isRunning() {
+        return state.equals("running");
+    }
+
+    boolean isDead() {
+        return state.equals("dead");
+    }
+
+    boolean isOf(RunId run) {
+        return isRunning() && token == run.token();
+    }
+}

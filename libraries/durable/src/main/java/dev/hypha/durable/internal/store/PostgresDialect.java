@@ -1,0 +1,111 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.internal.data.NewCall;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// The statements of PostgreSQL.
+final class PostgresDialect extends Dialect {
+    static final PostgresDialect INSTANCE = new PostgresDialect();
+
+    /// Any number would do: "hyphadur" in ASCII.
+    private static final long ADVISORY_LOCK = 0x6879706861647572L;
+
+    private static final String INSERT = "WITH added AS (" + INSERT_CALL
+            + " RETURNING seq, parent, lane, submitted, due) " + ENQUEUE + " FROM added RETURNING seq";
+
+    private static final String SUCCEED = """
+            WITH given AS (SELECT ?::bigint[] AS seqs, ?::bigint[] AS tokens, ?::bytea[] AS results),
+            ended AS (
+                DELETE FROM $queue
+                WHERE seq {in} AND token = (SELECT tokens[array_position(seqs, seq)] FROM given)
+                    AND state = 'running' AND steps = 0
+                RETURNING seq, step, lane, attempt, node),
+            poked AS (INSERT INTO $pokes (lane, due) SELECT DISTINCT lane, 0 FROM ended WHERE lane IS NOT NULL)
+            INSERT INTO $outcomes (seq, step, state, ended, attempt, node, result)
+            SELECT seq, step, 'SUCCEEDED', {now}, attempt, node, results[array_position(seqs, seq)] FROM ended, given
+            ON CONFLICT (seq) DO NOTHING
+            RETURNING seq
+            """;
+
+    private PostgresDialect() {
+        super(Map.ofEntries(
+                Map.entry("clock", "(floor(date_part('epoch', statement_timestamp()) * 1000)::bigint)"),
+                Map.entry("in", "= ANY(?)"),
+                Map.entry("texts", "unnest(?::text[]) AS given (value)"),
+                Map.entry("among", "= ANY(ARRAY("),
+                Map.entry("end", "))"),
+                Map.entry("lock", "FOR UPDATE"),
+                Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
+                // A subquery is evaluated once, when the first row needs it, and so after the rows were locked.
+                Map.entry("next token", "(SELECT nextval('$tokens'))"),
+                Map.entry("serial", "bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY"),
+                Map.entry("number", "bigint"),
+                Map.entry("name", "text COLLATE \"C\""),
+                Map.entry("bytes", "bytea"),
+                Map.entry("tokens", "CREATE SEQUENCE $tokens"),
+                // By default a large table is cleaned only when a fifth of it is dead.
+                Map.entry("busy", "WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 5000)")));
+    }
+
+    @Override
+    Object array(Object array) {
+        return array;
+    }
+
+    @Override
+    boolean hasTables(Sql sql) throws SQLException {
+        // Not to_regclass: within a transaction, it may not see what another one has just created.
+        return sql.exists("""
+                SELECT 1 FROM pg_catalog.pg_tables WHERE tablename = '$meta' AND schemaname = ANY(current_schemas(false))
+                """);
+    }
+
+    @Override
+    void excludeOthers(Sql sql) throws SQLException {
+        var _ = sql.exists("SELECT pg_advisory_xact_lock(?)", ADVISORY_LOCK);
+    }
+
+    @Override
+    OptionalLong insert(Sql sql, NewCall call, OptionalLong parent, String storeId) throws SQLException {
+        Object[] parameters = concat(
+                callParameters(call, parent, storeId),
+                call.call().kind().queue(),
+                call.timing().longestWait());
+        return Arrays.stream(sql.longs(INSERT, parameters)).findFirst();
+    }
+
+    @Override
+    List<Claim> claim(Sql sql, Claims.Wish wish) throws SQLException {
+        return sql.query(
+                "WITH q AS (" + CLAIM + wish.condition() + """
+                     RETURNING seq, token, attempt, lane, checkpoint, period, due),
+                    counted AS (INSERT INTO $starts (lane, expires) SELECT lane, {now} + period FROM q WHERE period > 0)
+                    SELECT
+                    """ + CLAIMED + """
+                    FROM q LEFT JOIN LATERAL (SELECT * FROM $calls WHERE seq = q.seq LIMIT 1) c ON true
+                    ORDER BY q.due, q.seq
+                    """, Claim::read, wish.parameters());
+    }
+
+    @Override
+    long[] succeed(Sql sql, List<Report.Succeeded> results) throws SQLException {
+        long[] seqs = results.stream().mapToLong(each -> each.run().seq()).toArray();
+        long[] tokens = results.stream().mapToLong(each -> each.run().token()).toArray();
+        byte[][] values = results.stream().map(each -> each.result().toStore()).toArray(byte[][]::new);
+        return sql.longs(SUCCEED, seqs, tokens, values, seqs);
+    }
+
+    @Override
+    <T> T joining(Connection connection, boolean single, Database.Work<T> work) throws SQLException {
+        Sql sql = new Sql(connection, this);
+        if (single || !connection.getAutoCommit()) {
+            return work.run(sql);
+        }
+        return PostgresDatabase.inTransaction(connection, sql, work);
+    }
+}

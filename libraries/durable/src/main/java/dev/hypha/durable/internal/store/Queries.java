@@ -1,0 +1,174 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.Json;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Reads calls for those who wait for them, and for operators.
+public final class Queries {
+    private static final int DETAILS_MAX = 1_000;
+    private static final String DEAD_LETTERS = "$outcomes o WHERE step = 0 AND state = 'FAILED'";
+
+    private final Database database;
+
+    /// A call's outcome, if it has one.
+    ///
+    /// @param failure as it is stored
+    public record Ending(String function, boolean ended, Optional<CheckedBytes> result, Optional<String> failure) {}
+
+    /// A worker with a lease.
+    ///
+    /// @param functions the ids of those that it can run
+    public record Worker(String node, Set<Long> functions) {}
+
+    Queries(Database database) {
+        this.database = database;
+    }
+
+    public Optional<CallRow> row(String id) {
+        return database.read(sql -> sql.first(CallRow.SELECT + "c.id = ?", CallRow::read, id));
+    }
+
+    /// @return empty if the call is unknown
+    public Optional<Ending> ending(long seq, String id) {
+        return database.read(sql -> sql.first(
+                """
+                SELECT function_name, o.result, o.failure,
+                    (SELECT 1 FROM $queue WHERE seq = c.seq AND state <> 'dead') AS live
+                FROM $calls c LEFT JOIN $outcomes o ON o.seq = c.seq WHERE c.seq = ? AND c.id = ?
+                """,
+                row -> new Ending(
+                        row.getString("function_name"),
+                        row.getInt("live") == 0,
+                        Optional.ofNullable(row.getBytes("result")).map(CheckedBytes::stored),
+                        Sql.optional(row, "failure")),
+                seq,
+                id));
+    }
+
+    /// Those of some calls that have not ended.
+    public List<Long> unfinished(List<Long> seqs) {
+        return database.read(sql -> sql.query(
+                "SELECT seq FROM $queue WHERE seq {in} AND state <> 'dead'", row -> row.getLong(1), Sql.array(seqs)));
+    }
+
+    /// The calls of a query, the newest first. Each kind of query reads the table that has the fewest candidates.
+    ///
+    /// @param before only calls with a smaller number
+    public List<CallRow> list(CallQuery query, long before, int most) {
+        Set<CallState> wanted = query.states().isEmpty() ? EnumSet.allOf(CallState.class) : query.states();
+        Object states = wanted.stream().map(CallState::name).toArray(String[]::new);
+        String function = query.function().orElse("");
+        Object[] filter = {function, function, query.idPrefix(), query.idPrefix(), before, most};
+        String matches = "(? = '' OR c.function_name = ?) AND substr(c.id, 1, length(?)) = ?";
+        String page = " AND seq < ? ORDER BY seq DESC LIMIT ?";
+        return database.read(sql -> {
+            long[] seqs;
+            if (wanted.equals(Set.of(CallState.FAILED))) {
+                seqs = sql.longs(
+                        "SELECT seq FROM " + DEAD_LETTERS + " AND (SELECT 1 FROM $calls c WHERE c.seq = o.seq AND "
+                                + matches + ") = 1" + page,
+                        filter);
+            } else if (wanted.stream().noneMatch(CallState::hasEnded)) {
+                seqs = sql.longs(
+                        "SELECT seq FROM $queue q WHERE step = 0 AND state <> 'dead' AND " + CallRow.LIVE_STATE
+                                + " {in} AND (SELECT 1 FROM $calls c WHERE c.seq = q.seq AND " + matches + ") = 1"
+                                + page,
+                        Dialect.concat(new Object[] {states}, filter));
+            } else {
+                seqs = sql.longs(
+                        "SELECT seq FROM $calls c WHERE parent IS NULL AND COALESCE("
+                                + "(SELECT state FROM $outcomes WHERE seq = c.seq), (SELECT " + CallRow.LIVE_STATE
+                                + " FROM $queue q WHERE q.seq = c.seq), 'FAILED') {in} AND " + matches + page,
+                        Dialect.concat(new Object[] {states}, filter));
+            }
+            return sql.query(CallRow.SELECT + "c.seq {in} ORDER BY c.seq DESC", CallRow::read, seqs);
+        });
+    }
+
+    /// The newest steps of a call, in the order of their submission.
+    public List<CallRow> steps(long parent) {
+        return database.read(sql -> sql.query(
+                        CallRow.SELECT + "c.parent = ? ORDER BY c.seq DESC LIMIT ?",
+                        CallRow::read,
+                        parent,
+                        DETAILS_MAX))
+                .reversed();
+    }
+
+    public long stepCount(long parent) {
+        return database.read(sql -> sql.longs("SELECT count(*) FROM $calls WHERE parent = ?", parent))[0];
+    }
+
+    public List<DurableOperator.Wait> waits(long seq) {
+        return database.read(sql -> sql.query(
+                """
+                SELECT name, kind, expires, CASE WHEN value IS NULL THEN 0 ELSE 1 END AS received,
+                    CASE WHEN value IS NOT NULL OR expires <= {now} THEN 1 ELSE 0 END AS done
+                FROM $waits WHERE seq = ? ORDER BY done, expires DESC, name LIMIT ?
+                """,
+                row -> new DurableOperator.Wait(
+                        row.getString("name"),
+                        row.getString("kind").equals("signal"),
+                        Sql.optionalLong(row, "expires").stream()
+                                .mapToObj(Instant::ofEpochMilli)
+                                .findFirst(),
+                        row.getInt("received") != 0,
+                        row.getInt("done") != 0),
+                seq,
+                DETAILS_MAX));
+    }
+
+    /// The call that holds an ordered key.
+    public Optional<CallRow> holder(String lane) {
+        return database.read(sql -> sql.first(
+                CallRow.SELECT + "c.seq = (SELECT seq FROM $queue WHERE lane = ? AND holds = 1 ORDER BY seq LIMIT 1)",
+                CallRow::read,
+                lane));
+    }
+
+    public List<Worker> workers() {
+        return database.read(sql -> sql.query(
+                "SELECT node, functions FROM $leases WHERE expires >= {clock} ORDER BY node",
+                row -> new Worker(row.getString(1), functions(row.getString(2)))));
+    }
+
+    private static Set<Long> functions(String json) {
+        try {
+            return Arrays.stream(Json.read(json, long[].class)).boxed().collect(Collectors.toSet());
+        } catch (IllegalArgumentException e) {
+            return Set.of(); // they only explain why calls wait
+        }
+    }
+
+    public List<String> paused() {
+        return database.read(sql -> sql.texts("SELECT function_name FROM $pauses ORDER BY function_name"));
+    }
+
+    public long deadLetters() {
+        return database.read(sql -> sql.longs("SELECT count(*) FROM " + DEAD_LETTERS))[0];
+    }
+
+    /// Reads two whole tables. A call that ends meanwhile may be counted in both.
+    public Map<CallState, Long> counts() {
+        Map<CallState, Long> counts = new EnumMap<>(CallState.class);
+        EnumSet.allOf(CallState.class).forEach(state -> counts.put(state, 0L));
+        database.read(sql -> sql.query(
+                        "SELECT " + CallRow.LIVE_STATE + ", count(*) FROM $queue q WHERE state <> 'dead' GROUP BY 1"
+                                + " UNION ALL SELECT state, count(*) FROM $outcomes WHERE step = 0 GROUP BY 1",
+                        row -> Map.entry(CallRow.stateNamed(row.getString(1)), row.getLong(2))))
+                .forEach(each -> counts.merge(each.getKey(), each.getValue(), Long::sum));
+        return counts;
+    }
+}

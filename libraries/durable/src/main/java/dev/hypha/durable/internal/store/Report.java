@@ -1,0 +1,26 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.Failure;
+import dev.hypha.durable.internal.data.CheckedBytes;
+import java.util.OptionalLong;
+
+/// How a run has ended, as its worker reports it.
+public sealed interface Report {
+    RunId run();
+
+    /// The function has returned.
+    record Succeeded(RunId run, CheckedBytes result) implements Report {}
+
+    /// The call has failed for good.
+    ///
+    /// @param cause the number of the step whose failure the function has let escape
+    record Failed(RunId run, Failure failure, OptionalLong cause) implements Report {}
+
+    /// The function threw, and the next attempt follows.
+    record Retried(RunId run, Failure failure, long pauseMillis) implements Report {}
+
+    /// The same attempt is for another run to make.
+    ///
+    /// @param started false if the function certainly has not run
+    record HandedBack(RunId run, boolean started) implements Report {}
+}

@@ -1,0 +1,72 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
+import java.net.SocketTimeoutException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Objects;
+import java.util.Set;
+import org.sqlite.SQLiteException;
+
+/// Interprets the errors of both databases.
+final class SqlErrors {
+    private static final int SQLITE_BUSY = 5;
+    private static final int SQLITE_READONLY = 8;
+    private static final int SQLITE_CORRUPT = 11;
+    private static final int SQLITE_FULL = 13;
+    private static final int SQLITE_NOTADB = 26;
+
+    private SqlErrors() {}
+
+    /// Whether the transaction was rolled back for the sake of another one.
+    static boolean isConflict(SQLException e) {
+        return Set.of("40001", "40P01").contains(state(e));
+    }
+
+    /// Whether an open connection has ended. After a timeout, another try would only make the caller wait again.
+    static boolean isCutOff(SQLException e) {
+        return (state(e).startsWith("08") || state(e).equals("57P01"))
+                && !(e instanceof SQLTransientConnectionException)
+                && !(e.getCause() instanceof SocketTimeoutException);
+    }
+
+    static boolean isReadOnly(SQLException e) {
+        return state(e).equals("25006") || sqliteCode(e) == SQLITE_READONLY;
+    }
+
+    static boolean isBusy(SQLException e) {
+        return sqliteCode(e) == SQLITE_BUSY;
+    }
+
+    static DurableException of(String database, SQLException e) {
+        // Only the first line, and no cause: the rest may contain the values of a row.
+        Throwable root = e instanceof SQLTransientConnectionException && e.getCause() != null ? e.getCause() : e;
+        String said = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
+        if (sqliteCode(e) == SQLITE_CORRUPT || sqliteCode(e) == SQLITE_NOTADB) {
+            return Errors.damaged(database + " is no intact SQLite file (" + said + ")");
+        }
+        String remedy;
+        if (isReadOnly(e)) {
+            remedy = "is read-only; let it take writes, or name the primary server";
+        } else if (state(e).equals("53100") || sqliteCode(e) == SQLITE_FULL) {
+            remedy = "is full; make room there";
+        } else if (isBusy(e)) {
+            remedy = "is locked by another transaction; keep those short";
+        } else if (state(e).startsWith("28")
+                || Set.of("42501", "3D000", "3F000").contains(state(e))) {
+            remedy = "refuses the user, the password, the database or a right in it";
+        } else {
+            remedy = "cannot be used; see that it runs and can be reached";
+        }
+        return Errors.unavailable(database + " " + remedy + " (" + said + ")");
+    }
+
+    private static String state(SQLException e) {
+        return Objects.requireNonNullElse(e.getSQLState(), "");
+    }
+
+    private static int sqliteCode(SQLException e) {
+        return e instanceof SQLiteException ? e.getErrorCode() & 0xff : 0;
+    }
+}
