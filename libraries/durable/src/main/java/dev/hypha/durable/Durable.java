@@ -138,8 +138,7 @@ public interface Durable extends Submitter {
     /// @param type what the signal's JSON is read as
     /// @param timeout how long to wait at most, from the first run that came here
     /// @return the first value, or empty if none came in time
-    /// @throws DurableException if the current function is not durable and idempotent, or the value is not of the
-    type
+    /// @throws DurableException if the function is not durable and idempotent, or the value has another type
     /// @throws InterruptedException if the current call is stopped; let it escape
     <T> Optional<T> await(String name, Class<T> type, Duration timeout) throws InterruptedException;
 

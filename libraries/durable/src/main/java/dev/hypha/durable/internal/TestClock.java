@@ -1,6 +1,8 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.durable.internal.store.Database;
+import dev.hypha.durable.internal.store.DurableStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,13 +17,18 @@ public final class TestClock {
     /// @param runtime a node that has the store itself
     /// @return the new time of the store
     public static Instant advance(DistributedRuntime runtime, Duration by) {
-        throw new UnsupportedOperationException();
+        DurableService service = DurableService.of(runtime);
+        Instant now = service.ownStore().advanceClock(by);
+        service.wakeEveryone(Messages.of(Messages.WAKE_FOR_TIME));
+        return now;
     }
 
-    /// Advances the clock of a SQLite file. Workers notice it within a quarter of a second.
+    /// Advances the clock of a SQLite file. Workers notice it within half a second.
     ///
     /// @return the new time of the store
     public static Instant advance(Path file, Duration by) {
-        throw new UnsupportedOperationException();
+        try (DurableStore store = DurableStore.open(Database.sqlite(file))) {
+            return store.advanceClock(by);
+        }
     }
 }

@@ -8,14 +8,19 @@ public final class Errors {
     public static final String NO_STORE = "HYP-DUR-001";
     public static final String DAMAGED = "HYP-DUR-009";
     public static final String OTHER_STORE = "HYP-DUR-011";
+    public static final String CLOSED = "HYP-RUN-001";
 
     private Errors() {}
+
+    public static String withoutCode(DurableException e) {
+        return String.valueOf(e.getMessage()).substring(e.code().length() + 1);
+    }
 
     public static DurableException noStore(String who) {
         return new DurableException(
                 Kind.UNUSABLE,
                 NO_STORE,
-                who + " has a store for durable calls; set durable.path or durable.url on the workers, or call"
+                who + " a store for durable calls; set durable.path or durable.url on the workers, or call"
                         + " Durable.start");
     }
 
@@ -61,6 +66,6 @@ public final class Errors {
     }
 
     public static DurableException closed() {
-        return new DurableException(Kind.UNUSABLE, "HYP-RUN-001", "the runtime is closed");
+        return new DurableException(Kind.UNUSABLE, CLOSED, "the runtime is closed");
     }
 }

@@ -39,6 +39,8 @@ public final class Results {
             @Nullable R value = function.readResult(in);
             in.expectEnd();
             return value;
+        } catch (DurableException e) {
+            throw e;
         } catch (RuntimeException e) {
             throw new DurableException(
                     DurableException.Kind.UNUSABLE,

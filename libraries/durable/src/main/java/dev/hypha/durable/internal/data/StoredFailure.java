@@ -101,8 +101,7 @@ public record StoredFailure(
 
     /// The failure of a call whose data is the cause.
     public static Failure of(DurableException e, boolean mayHaveRun) {
-        return new Failure.Incompatible(
-                e.code(), String.valueOf(e.getMessage()).substring(e.code().length() + 1), mayHaveRun);
+        return new Failure.Incompatible(e.code(), Errors.withoutCode(e), mayHaveRun);
     }
 
     private Failure failure() {

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.StoredFailure;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,16 +59,21 @@ public final class Claims {
             OptionalLong limitsDue,
             Map<Long, Long> suspects,
             Set<String> paused,
-            Set<Long> notices) {}
+            Set<Long> notices) {
+        /// How long the oldest call has been ready for a worker.
+        public Duration oldestDue() {
+            return Duration.ofMillis(now - queues.values().stream().reduce(now, Math::min));
+        }
+    }
 
     /// Who claims.
     ///
     /// @param function the name of the function whose calls are claimed
     /// @param repeatable whether the worker's version of it is idempotent
-    public record Claimer(long lease, String node, String function, boolean repeatable) {}
+    public record Claimant(long lease, String node, String function, boolean repeatable) {}
 
     /// The rows that are to be claimed.
-    record Wish(Claimer by, String condition, List<Object> values) {
+    record Wish(Claimant by, String condition, List<Object> values) {
         Object[] parameters() {
             return Dialect.concat(new Object[] {by.lease(), by.node(), by.repeatable()}, values.toArray());
         }
@@ -151,7 +157,7 @@ public final class Claims {
 
     /// Claims the calls of a queue that have been due for the longest time. If this throws, they may be claimed
     /// nevertheless: see [#owned].
-    public List<Claim> claim(Claimer by, long queue, int most) {
+    public List<Claim> claim(Claimant by, long queue, int most) {
         return claim(new Wish(
                 by,
                 "seq {among} SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? AND due <= {now} AND "
@@ -173,7 +179,7 @@ public final class Claims {
     }
 
     /// Claims a call that is reserved.
-    public List<Claim> claimReserved(Claimer by, long seq) {
+    public List<Claim> claimReserved(Claimant by, long seq) {
         return claim(new Wish(
                 by,
                 "seq {among} SELECT seq FROM $queue WHERE seq = ? AND state = 'alone' AND owner = ? AND " + MAY_START
@@ -208,10 +214,5 @@ public final class Claims {
         // In this order, a cancellation between the two statements leaves its notice.
         var _ = database.single(sql -> sql.update("DELETE FROM $notices WHERE seq {in}", all));
         return database.read(sql -> sql.longs("SELECT seq FROM $queue WHERE seq {in} AND cancel > 0", all));
-    }
-
-    /// The calls under a lease that are cancelled, for a worker that may have missed their notices.
-    public long[] cancelled(long lease) {
-        return database.read(sql -> sql.longs("SELECT seq FROM $queue WHERE owner = ? AND cancel > 0", lease));
     }
 }

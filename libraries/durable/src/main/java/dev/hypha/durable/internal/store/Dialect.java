@@ -26,8 +26,7 @@ abstract class Dialect {
 
     /// Needs a table with the new call. Parameters: the queue and the longest wait.
     ///
-    /// A limited call without a delay is due at 0, so that a clock that steps back cannot change the order of a
-    key.
+    /// A limited call without a delay is due at 0, so that a clock that steps back cannot reorder its key.
     static final String ENQUEUE = """
             INSERT INTO $queue (seq, queue, step, lane, state, due, expires)
             SELECT seq, ?, CASE WHEN parent IS NULL THEN 0 ELSE 1 END, lane,

@@ -46,8 +46,9 @@ final class Endings {
             endCancelled(row, row.cancel(), new Failure.Cancelled(failure.mayHaveRun() || row.runs() > 1, false));
         } else {
             recordFailure(row, CallState.FAILED, failure, cause, false);
-            // The failure of a step is for its parent to handle.
-            if (row.holds() && !row.isStep()) {
+            // The failure of a step is for its parent to handle, and a call that waited too long gives way.
+            boolean waitedTooLong = failure instanceof Failure.TimedOut && row.runs() == 0;
+            if (row.holds() && !row.isStep() && !waitedTooLong) {
                 keepKey(row);
             } else {
                 remove(row);

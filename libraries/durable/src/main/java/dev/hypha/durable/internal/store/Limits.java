@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Lets limited calls become ready, key by key. Workers then claim them like any other, so a key with a long line costs
-/// the other keys nothing.
+/// Lets limited calls become ready, key by key. Workers then claim them like any other, so a key with a long line
+/// costs the other keys nothing.
 ///
 /// Only one transaction admits at a time. It looks at the lanes that calls have arrived in, and at those that were
 /// poked: whoever frees a place inserts a row into `pokes`, and so needs no lock.

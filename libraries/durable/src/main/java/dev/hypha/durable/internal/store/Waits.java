@@ -124,15 +124,18 @@ public final class Waits {
         return database.run(Database.Mode.TRANSACTION, true, sql -> signal(sql, to, name, json));
     }
 
-    /// Sends a signal on the application's connection.
+    /// Finds the call for a signal on the application's connection.
     ///
     /// @param storeId the store that the connection must lead to
-    public static boolean signal(Connection connection, String storeId, String id, String name, String json) {
-        // Apart, because SQLite cannot wait for the lock in a transaction that has begun by reading.
-        Receiver to = Joined.run(connection, true, sql -> {
+    public static Receiver receiver(Connection connection, String storeId, String id) {
+        return Joined.run(connection, true, sql -> {
             Schema.check(sql, storeId, Joined.NAME);
             return receiver(sql, id);
         });
+    }
+
+    /// Sends a signal on the application's connection.
+    public static boolean signal(Connection connection, Receiver to, String name, String json) {
         return Joined.run(connection, false, sql -> signal(sql, to, name, json));
     }
 

@@ -1,0 +1,94 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.store.Database;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.spi.internal.TextFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The store of a node. It is opened on first use, and again after each failure, so that a node starts and runs other
+/// calls while its database is down. Thread safe.
+final class ConfiguredStore {
+    private final Supplier<Database> database;
+    private final Consumer<String> opened;
+    private volatile @Nullable DurableStore store;
+    private volatile boolean closed;
+
+    /// @param opened is told the id of the store, once
+    ConfiguredStore(Supplier<Database> database, Consumer<String> opened) {
+        this.database = database;
+        this.opened = opened;
+    }
+
+    /// The database that the keys name.
+    ///
+    /// @param isWorker a client ignores the path: it may be on another machine, and would create a file of its own
+    static Optional<Supplier<Database>> named(Map<String, String> settings, boolean isWorker) {
+        @Nullable String url = settings.get(DurableLibrary.URL.text());
+        @Nullable String path = settings.get(DurableLibrary.PATH.text());
+        if (url != null) {
+            Optional<String> username = Optional.ofNullable(settings.get(DurableLibrary.USERNAME.text()));
+            return Optional.of(() -> Database.postgres(url, username, password(settings)));
+        }
+        return path != null && isWorker ? Optional.of(() -> Database.sqlite(Path.of(path))) : Optional.empty();
+    }
+
+    private static Optional<String> password(Map<String, String> settings) {
+        @Nullable String file = settings.get(DurableLibrary.PASSWORD_FILE.text());
+        @Nullable String variable = settings.get(DurableLibrary.PASSWORD_VARIABLE.text());
+        try {
+            if (file != null) {
+                return Optional.of(TextFiles.read(Path.of(file))
+                        .lines()
+                        .findFirst()
+                        .filter(line -> !line.isEmpty())
+                        .orElseThrow(() -> wrong("the first line of durable.password-file " + file + " is empty")));
+            }
+        } catch (IOException e) {
+            throw wrong("durable.password-file " + file + " cannot be read ("
+                    + e.getClass().getSimpleName() + ")");
+        }
+        return Optional.ofNullable(variable)
+                .map(name -> Optional.ofNullable(System.getenv(name))
+                        .orElseThrow(() -> wrong("durable.password-variable names " + name + ", which is not set")));
+    }
+
+    static DurableException wrong(String problem) {
+        return new DurableException(DurableException.Kind.UNUSABLE, "HYP-DUR-020", problem);
+    }
+
+    DurableStore get() {
+        if (closed) {
+            throw Errors.closed();
+        }
+        @Nullable DurableStore known = store;
+        // Without a lock, at which callers would wait for each other's timeouts during an outage.
+        return known != null ? known : keep(DurableStore.open(database.get()));
+    }
+
+    private DurableStore keep(DurableStore candidate) {
+        synchronized (this) {
+            if (store == null && !closed) {
+                opened.accept(candidate.id());
+                store = candidate;
+                return candidate;
+            }
+        }
+        candidate.close();
+        return get();
+    }
+
+    synchronized void close() {
+        closed = true;
+        if (store != null) {
+            store.close();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.NodeId;
+import dev.hypha.durable.Cron;
+import dev.hypha.durable.Limit;
+import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.store.CallRow;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.durable.internal.store.Submissions;
+import dev.hypha.durable.internal.store.Waits;
+import dev.hypha.security.Permission;
+
+/// Carries out requests on a node that has the store. It checks all input, which may come from a client, asks the
+/// policy, and wakes the workers.
+record Desk(DurableService service, DurableStore store, Rights rights) {
+    Submissions.Stored submit(NewCall call) {
+        var _ = Names.newId(call.id());
+        var _ = new NodeId(call.origin().node());
+        call.lane().ifPresent(lane -> Names.lane(Names.limitOf(lane), Names.keyOf(lane)));
+        check(call.call());
+        Submissions.Stored stored = store.submissions().submit(call.onBehalfOf(rights.uris()));
+        // Also for a known id, which it is after a lost answer.
+        service.wakeFor(call);
+        stored.earlier()
+                .ifPresent(it -> rights.require(Permission.CALL, it.kind().function()));
+        return stored;
+    }
+
+    private void check(EncodedCall call) {
+        call.checkSize();
+        CallKind kind = call.kind();
+        if (!Names.isStorable(kind.function() + kind.placement() + call.options())) {
+            throw Errors.badValue("the function's name or the options of the call have control characters");
+        }
+        rights.require(Permission.CALL, kind.function());
+        // Everything else goes by the name, so it must be that of the function which would run.
+        service.host().function(kind.functionId()).ifPresent(it -> rights.require(Permission.CALL, it.name()));
+    }
+
+    Submissions.Stored find(String id) {
+        Submissions.Stored stored = store.submissions().find(storable(id)).orElseThrow(() -> Errors.unknown(id));
+        stored.earlier()
+                .ifPresent(it -> rights.require(Permission.CALL, it.kind().function()));
+        return stored;
+    }
+
+    Queries.Ending ending(long seq, String id) {
+        Queries.Ending ending = store.queries().ending(seq, storable(id)).orElseThrow(() -> Errors.unknown(id));
+        rights.require(Permission.CALL, ending.function());
+        return ending;
+    }
+
+    CallRow row(String id) {
+        return store.queries().row(storable(id)).orElseThrow(() -> Errors.unknown(id));
+    }
+
+    static String storable(String id) {
+        if (!Names.isStorable(id)) {
+            throw Errors.unknown(id.replaceAll("[\\p{Cc}\\p{Cs}]", "?"));
+        }
+        return id;
+    }
+
+    private CallRow controlled(String id) {
+        CallRow row = row(id);
+        rights.requireControl(row.kind().function(), row.callers());
+        return row;
+    }
+
+    boolean cancel(String id) {
+        long seq = controlled(id).seq();
+        boolean cancelled = store.orders().cancel(seq);
+        service.wakeAll();
+        service.watches().ended(seq);
+        return cancelled;
+    }
+
+    void retry(String id) {
+        CallRow row = controlled(id);
+        rights.require(Permission.CALL, row.kind().function());
+        store.orders().retry(row.seq(), id);
+        service.wakeAll();
+    }
+
+    void delete(String id) {
+        store.orders().delete(controlled(id).seq(), id);
+        service.wakeAll();
+    }
+
+    boolean signal(String id, String name, String json) {
+        String value = Signals.checked(json, Names.text("the name of a signal", name));
+        Waits.Receiver receiver = store.waits().receiver(storable(id));
+        rights.require(Permission.CALL, receiver.function());
+        boolean counts = store.waits().signal(receiver, name, value);
+        service.wakeAll();
+        return counts;
+    }
+
+    boolean pause(String function, boolean paused) {
+        rights.require(Permission.ADMINISTER);
+        var _ = Names.text("the name of a function", function);
+        boolean changed =
+                paused ? store.orders().pause(function) : store.orders().resume(function);
+        service.wakeAll();
+        return changed;
+    }
+
+    void limit(String name, Limit limit) {
+        rights.require(Permission.ADMINISTER);
+        store.limits().define(Names.word("the name of a limit", name), limit);
+        service.wakeAll();
+    }
+
+    void schedule(String name, Cron cron, EncodedCall call) {
+        check(call);
+        requireSchedule(name);
+        store.schedules().define(name, cron, call, rights.uris());
+    }
+
+    boolean unschedule(String name) {
+        requireSchedule(name);
+        return store.schedules().remove(name);
+    }
+
+    private void requireSchedule(String name) {
+        store.schedules()
+                .owner(Names.word("the name of a schedule", name))
+                .ifPresent(owner -> rights.requireControl(owner.function(), owner.callers()));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.hypha.durable.internal;
+
+import static dev.hypha.spi.internal.DeclaredMetric.counter;
+import static dev.hypha.spi.internal.DeclaredMetric.gauge;
+
+import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.DeclaredKey.Kind;
+import dev.hypha.spi.internal.DeclaredMetric;
+import dev.hypha.spi.internal.Library;
+import dev.hypha.spi.internal.Section;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The section `durable` of the configuration, and the metrics of a worker.
+public final class DurableLibrary implements Library {
+    static final String SECTION = "durable";
+    static final DeclaredKey PATH = new DeclaredKey(
+            "durable.path", Kind.PATH, "", "The SQLite file in which the workers of one machine keep durable calls.");
+    static final DeclaredKey URL = new DeclaredKey(
+            "durable.url", Kind.TEXT, "", "The PostgreSQL database of durable calls, as jdbc:postgresql://host/name.");
+    static final DeclaredKey USERNAME =
+            new DeclaredKey("durable.username", Kind.TEXT, "", "The user of that database.");
+    static final DeclaredKey PASSWORD_FILE =
+            new DeclaredKey("durable.password-file", Kind.PATH, "", "A file whose first line is the password.");
+    static final DeclaredKey PASSWORD_VARIABLE = new DeclaredKey(
+            "durable.password-variable", Kind.TEXT, "", "The environment variable that contains the password.");
+    static final DeclaredKey CONCURRENCY = new DeclaredKey(
+            "durable.concurrency", Kind.NUMBER, "50", "How many durable calls a worker runs at once; 0 for none.");
+    static final DeclaredKey LEASE = new DeclaredKey(
+            "durable.lease",
+            Kind.DURATION,
+            "15s",
+            "How long a worker may be silent before others take over its calls.");
+    static final DeclaredKey RETENTION = new DeclaredKey(
+            "durable.retention", Kind.DURATION, "7d", "How long calls stay that have succeeded or were cancelled.");
+
+    private static final Pattern SECRETS =
+            Pattern.compile("[?&](user|password|sslpassword)=|//[^/]*@", Pattern.CASE_INSENSITIVE);
+
+    /// For [java.util.ServiceLoader].
+    public DurableLibrary() {}
+
+    @Override
+    public String section() {
+        return SECTION;
+    }
+
+    @Override
+    public List<DeclaredKey> keys() {
+        return List.of(PATH, URL, USERNAME, PASSWORD_FILE, PASSWORD_VARIABLE, CONCURRENCY, LEASE, RETENTION);
+    }
+
+    @Override
+    public Map<String, String> check(Section section) {
+        Map<String, String> values = section.values();
+        checkStore(section, values);
+        long concurrency = Long.parseLong(values.get(CONCURRENCY.text()));
+        if (concurrency < 0 || concurrency > Integer.MAX_VALUE) {
+            section.refuseValue(CONCURRENCY, "from 0 to " + Integer.MAX_VALUE);
+        }
+        Duration lease = Duration.parse(values.get(LEASE.text()));
+        if (lease.compareTo(Duration.ofSeconds(1)) < 0 || lease.compareTo(Duration.ofDays(1)) > 0) {
+            section.refuseValue(LEASE, "from 1s to 1d");
+        }
+        if (Duration.parse(values.get(RETENTION.text())).compareTo(Duration.ofMinutes(1)) < 0) {
+            section.refuseValue(RETENTION, "at least 1m");
+        }
+        return values;
+    }
+
+    private static void checkStore(Section section, Map<String, String> values) {
+        @Nullable String url = values.get(URL.text());
+        if (url == null) {
+            Stream.of(USERNAME, PASSWORD_FILE, PASSWORD_VARIABLE)
+                    .filter(key -> values.containsKey(key.text()))
+                    .forEach(key -> section.refuse(key, "needs durable.url"));
+        } else if (SECRETS.matcher(url).find()) { // the message must not show it
+            section.refuse(URL, "must have no user and no password; give durable.username and durable.password-file");
+        } else if (!url.startsWith("jdbc:postgresql:")) {
+            section.refuse(URL, "must be jdbc:postgresql://host:port/database; for SQLite give durable.path");
+        } else if (values.containsKey(PATH.text())) {
+            section.refuse(PATH, "cannot be given together with durable.url; remove one");
+        } else if (values.containsKey(PASSWORD_FILE.text()) && values.containsKey(PASSWORD_VARIABLE.text())) {
+            section.refuse(PASSWORD_FILE, "cannot be given together with durable.password-variable; remove one");
+        }
+    }
+
+    @Override
+    public List<DeclaredMetric> metrics() {
+        return List.of(
+                gauge("hypha.durable.oldest.due", "s", "How long the oldest durable call has been ready for a worker."),
+                gauge("hypha.durable.dead.letters", "{call}", "Durable calls of the store that have failed for good."),
+                gauge("hypha.durable.store.up", "{store}", "1 if the worker could renew its lease, else 0."),
+                gauge("hypha.durable.running", "{call}", "Durable calls that take a slot of this worker."),
+                gauge("hypha.durable.waiting", "{call}", "Durable calls that sleep or wait on this worker."),
+                counter("hypha.durable.runs", "{run}", "Runs of durable calls that this worker has reported.")
+                        .by("hypha.outcome"));
+    }
+
+    @Override
+    public List<String> quietLoggers() {
+        return List.of("com.zaxxer.hikari");
+    }
+}

@@ -1,0 +1,95 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.Call;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.FunctionTraits;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Stands for the function of a call that was found by its id. It reads the result if this process has the function,
+/// and checks its type. So a failure can be returned also without the function, or with arguments that cannot be read.
+final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
+    private static final FunctionTraits UNKNOWN =
+            new FunctionTraits(0, false, false, false, false, false, false, false);
+
+    private final Optional<FunctionDescriptor<?, ?>> known;
+    private final Class<R> type;
+
+    @SuppressWarnings("unchecked") // the class of a primitive type is typed by its box
+    private FoundFunction(CallKind kind, Optional<FunctionDescriptor<?, ?>> known, Class<R> type) {
+        super(
+                kind.functionId(),
+                kind.function(),
+                known.map(FunctionDescriptor::signature).orElse(""),
+                known.map(FunctionDescriptor::traits).orElse(UNKNOWN));
+        this.known = known;
+        this.type = (Class<R>) MethodType.methodType(type).wrap().returnType();
+    }
+
+    /// The call with its stored options and arguments, as far as they can be read.
+    static <R> Call<R> callOf(EncodedCall stored, Class<R> type, CallHost host) {
+        Optional<FunctionDescriptor<?, ?>> known = host.function(stored.kind().functionId());
+        FoundFunction<R> function = new FoundFunction<>(stored.kind(), known, type);
+        try {
+            return stored.read(function, host.values());
+        } catch (DurableException e) {
+            return Call.of(function, List.of());
+        }
+    }
+
+    @SuppressWarnings("unchecked") // arguments come from its readArguments, and results are checked
+    private FunctionDescriptor<Object, Object> real() {
+        return (FunctionDescriptor<Object, Object>) known.orElseThrow(
+                () -> new IllegalStateException("it has no function with this name, signature and version"));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object arguments, @Nullable Object receiver) throws Throwable {
+        return real().invoke(arguments, receiver);
+    }
+
+    @Override
+    public void writeArguments(Object arguments, WireWriter out) {
+        real().writeArguments(arguments, out);
+    }
+
+    @Override
+    public Object readArguments(WireReader in) {
+        return real().readArguments(in);
+    }
+
+    @Override
+    public void writeResult(@Nullable R result, WireWriter out) {
+        real().writeResult(result, out);
+    }
+
+    @Override
+    public @Nullable R readResult(WireReader in) {
+        @Nullable Object result = real().readResult(in);
+        if (result != null && !type.isInstance(result)) {
+            throw Errors.badValue(
+                    "the result of " + name() + " is a " + result.getClass().getName() + ", but Durable.find was given "
+                            + type.getName() + "; give it the class of the result");
+        }
+        return type.cast(result);
+    }
+
+    @Override
+    public @Nullable Class<?> receiverType() {
+        return known.isEmpty() ? null : real().receiverType();
+    }
+
+    @Override
+    public @Nullable Class<?> checkpointType() {
+        return known.isEmpty() ? null : real().checkpointType();
+    }
+}

@@ -1,0 +1,280 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.Failure;
+import dev.hypha.NodeInfo;
+import dev.hypha.Placement;
+import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.CallStatus;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Limit;
+import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.Origin;
+import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.store.CallRow;
+import dev.hypha.durable.internal.store.Claims;
+import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.placement.Placer;
+import dev.hypha.security.Access;
+import dev.hypha.security.Permission;
+import dev.hypha.spi.TraceContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Answers one request of an operator, and says why calls wait.
+final class Inspector {
+    private final Desk desk;
+    private final Queries queries;
+
+    // Read on first use, because most calls need none of them.
+    private @Nullable List<Queries.Worker> workers;
+    private @Nullable List<String> paused;
+    private @Nullable Map<String, Limit> limits;
+    private final Map<String, Optional<CallRow>> holders = new HashMap<>();
+
+    Inspector(Desk desk) {
+        this.desk = desk;
+        this.queries = desk.store().queries();
+    }
+
+    CallStatus status(String id) {
+        return statusOf(visible(id));
+    }
+
+    private CallRow visible(String id) {
+        CallRow row = desk.row(id);
+        desk.rights().requireSight(row.kind().function());
+        return row;
+    }
+
+    private boolean maySee(CallRow row) {
+        return desk.rights().maySee(row.kind().function());
+    }
+
+    DurableOperator.Details describe(String id) {
+        CallRow row = visible(id);
+        List<String> callers;
+        try {
+            callers = Origin.readCallers(row.callers());
+        } catch (DurableException e) {
+            callers = List.of("damaged");
+        }
+        return new DurableOperator.Details(
+                statusOf(row),
+                new EncodedCall(row.kind(), row.options(), CheckedBytes.MISSING).describeOptions(),
+                callers,
+                Origin.readTrace(row.trace()).map(TraceContext::traceId),
+                row.failure().map(StoredFailure::read).map(Inspector::problemOf),
+                row.crashes(),
+                queries.steps(row.seq()).stream()
+                        .filter(this::maySee)
+                        .map(step -> new DurableOperator.Step(Names.stepName(step.id()), statusOf(step)))
+                        .toList(),
+                queries.stepCount(row.seq()),
+                queries.waits(row.seq()));
+    }
+
+    private static DurableOperator.Problem problemOf(Failure failure) {
+        return new DurableOperator.Problem(
+                failure.code(),
+                failure.message(),
+                failure instanceof Failure.Threw threw ? threw.thrown().stackTrace() : "");
+    }
+
+    DurableOperator.Page list(CallQuery query) {
+        desk.rights().requireSight(query.function().orElse(Access.SOME_FUNCTION));
+        if (!Names.isStorable(query.idPrefix() + query.function().orElse(""))) {
+            return new DurableOperator.Page(List.of(), Optional.empty());
+        }
+        List<CallRow> rows = queries.list(query, before(query), query.size() + 1);
+        List<CallRow> page = rows.subList(0, Math.min(rows.size(), query.size()));
+        return new DurableOperator.Page(
+                page.stream()
+                        .filter(row ->
+                                query.states().isEmpty() || query.states().contains(row.state()))
+                        .filter(this::maySee)
+                        .map(this::statusOf)
+                        .toList(),
+                rows.size() > page.size()
+                        ? Optional.of(Long.toString(page.getLast().seq()))
+                        : Optional.empty());
+    }
+
+    private static long before(CallQuery query) {
+        try {
+            return query.cursor().map(Long::parseLong).orElse(Long.MAX_VALUE);
+        } catch (NumberFormatException e) {
+            throw Errors.badValue(
+                    "'" + query.cursor().orElseThrow() + "' is no cursor; pass that of the previous page");
+        }
+    }
+
+    DurableOperator.Counts counts() {
+        desk.rights().require(Permission.READ_STATE);
+        Claims.Look look = desk.store().claims().look(0);
+        return new DurableOperator.Counts(
+                desk.service().counts().get(queries),
+                look.oldestDue(),
+                workers().stream().map(Queries.Worker::node).distinct().toList(),
+                Instant.ofEpochMilli(look.now()));
+    }
+
+    Request.Rules rules() {
+        desk.rights().require(Permission.READ_STATE);
+        return new Request.Rules(paused(), desk.store().schedules().all(), limits());
+    }
+
+    private CallStatus statusOf(CallRow row) {
+        return new CallStatus(
+                row.id(),
+                row.kind().function(),
+                row.state(),
+                reason(row),
+                row.attempt(),
+                Instant.ofEpochMilli(row.submitted()),
+                Instant.ofEpochMilli(row.due()),
+                row.ended().stream().mapToObj(Instant::ofEpochMilli).findFirst(),
+                row.node(),
+                row.parent(),
+                row.lane().map(Names::limitOf),
+                row.lane().map(Names::keyOf));
+    }
+
+    // ---- reasons
+
+    private String reason(CallRow row) {
+        return switch (row.state()) {
+            case SUCCEEDED -> "";
+            case FAILED, CANCELLED ->
+                failure(row)
+                        + (row.place().equals("dead")
+                                ? ". It holds " + key(row) + " until it is retried, cancelled or deleted"
+                                : "");
+            case RUNNING, WAITING -> {
+                if (!row.hasLease()) {
+                    yield "node " + row.node().orElse("?") + " has not renewed its lease; another worker takes over";
+                }
+                yield row.cancelled()
+                        ? "it was asked to stop"
+                        : row.waiting().map(wait -> "it " + wait).orElse("");
+            }
+            case DELAYED ->
+                row.failure().isEmpty()
+                        ? "it is due at " + Instant.ofEpochMilli(row.due())
+                        : "attempt " + row.attempt() + " is due at " + Instant.ofEpochMilli(row.due()) + ", after "
+                                + failure(row);
+            case QUEUED -> whyQueued(row);
+        };
+    }
+
+    private static String failure(CallRow row) {
+        Failure failure = StoredFailure.read(row.failure().orElse(""));
+        String line = failure.message().lines().findFirst().orElse("");
+        return failure.code() + " " + (line.length() > 1_000 ? line.substring(0, 1_000) + "..." : line);
+    }
+
+    private static String key(CallRow row) {
+        String lane = row.lane().orElse("");
+        return "the key '" + Names.keyOf(lane) + "' of the limit '" + Names.limitOf(lane) + "'";
+    }
+
+    private String whyQueued(CallRow row) {
+        if (row.place().equals("held") || row.place().equals("arrived")) {
+            return whyLimited(row);
+        }
+        String function = row.kind().function();
+        if (paused().contains(function) || paused().contains(DurableOperator.ALL_FUNCTIONS)) {
+            return (paused().contains(function) ? function + " is" : "all functions are")
+                    + " paused; see 'hypha durable resume'";
+        }
+        if (workers().isEmpty()) {
+            return "no worker uses this store at present";
+        }
+        Set<String> able = workers().stream()
+                .filter(each -> each.functions().contains(row.kind().functionId()))
+                .map(Queries.Worker::node)
+                .collect(Collectors.toSet());
+        if (able.isEmpty()) {
+            return "no worker has the function " + function + " with this signature and version ("
+                    + HexFormat.of().toHexDigits(row.kind().functionId())
+                    + "); deploy one that has, or cancel the call";
+        }
+        return whyUnplaced(row, able)
+                .orElse(
+                        row.place().equals("alone")
+                                ? "two workers have crashed while they ran it, so it waits until one can run it alone"
+                                : "it waits for a free slot");
+    }
+
+    private Optional<String> whyUnplaced(CallRow row, Set<String> able) {
+        Placement.Rules rules;
+        try {
+            rules = row.kind().readPlacement().rules();
+        } catch (IllegalArgumentException e) {
+            return Optional.of("its placement is damaged");
+        }
+        List<String> refusals = new ArrayList<>();
+        for (NodeInfo node : desk.rights().node().runtime().nodes()) {
+            if (able.contains(node.id().name())) {
+                Placer.refusal(node, rules).ifPresent(why -> refusals.add(node.id() + " " + why));
+            }
+        }
+        return refusals.size() < able.size()
+                ? Optional.empty()
+                : Optional.of("no worker may run it: " + String.join("; ", refusals));
+    }
+
+    private String whyLimited(CallRow row) {
+        String lane = row.lane().orElse("");
+        @Nullable Limit limit = limits().get(Names.limitOf(lane));
+        if (limit == null) {
+            return "the limit '" + Names.limitOf(lane) + "' is not defined; define it with Durable.limit";
+        }
+        if (workers().isEmpty()) {
+            return "no worker uses this store at present";
+        }
+        Optional<CallRow> holder = limit.running() > 1
+                ? Optional.empty()
+                : holders.computeIfAbsent(lane, queries::holder).filter(it -> it.seq() != row.seq());
+        if (holder.isEmpty()) {
+            return "it waits for " + key(row) + " (" + limit + ")";
+        }
+        String who = maySee(holder.get()) ? "'" + holder.get().id() + "'" : "another call";
+        return holder.get().state() == CallState.FAILED
+                ? key(row) + " is held by " + who + ", which has failed; retry or cancel that call"
+                : key(row) + " is held by " + who;
+    }
+
+    private List<Queries.Worker> workers() {
+        if (workers == null) {
+            workers = queries.workers();
+        }
+        return workers;
+    }
+
+    private List<String> paused() {
+        if (paused == null) {
+            paused = queries.paused();
+        }
+        return paused;
+    }
+
+    private Map<String, Limit> limits() {
+        if (limits == null) {
+            limits = desk.store().limits().all();
+        }
+        return limits;
+    }
+}

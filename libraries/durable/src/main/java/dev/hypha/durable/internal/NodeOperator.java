@@ -1,0 +1,90 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Limit;
+import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.security.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The [DurableOperator] of a node.
+///
+/// @param users those whose permissions are needed in addition
+record NodeOperator(DurableService service, List<Identity> users) implements DurableOperator {
+    private Requester requester() {
+        return Requester.current(service).and(users);
+    }
+
+    @Override
+    public DurableOperator onBehalfOf(Identity user) {
+        return new NodeOperator(
+                service, Stream.concat(users.stream(), Stream.of(user)).toList());
+    }
+
+    @Override
+    public Page list(CallQuery query) {
+        return requester().ask(new Request.ListCalls(query), Page.class);
+    }
+
+    @Override
+    public Optional<Details> describe(String id) {
+        return requester().askIfKnown(new Request.Describe(id), Details.class);
+    }
+
+    @Override
+    public Counts counts() {
+        return requester().ask(new Request.Count(), Counts.class);
+    }
+
+    @Override
+    public void retry(String id) {
+        var _ = requester().ask(new Request.Retry(id), Boolean.class);
+    }
+
+    @Override
+    public boolean cancel(String id) {
+        return requester().ask(new Request.Cancel(id), Boolean.class);
+    }
+
+    @Override
+    public void delete(String id) {
+        var _ = requester().ask(new Request.Delete(id), Boolean.class);
+    }
+
+    @Override
+    public boolean signal(String id, String name, String json) {
+        return requester().ask(new Request.Signal(id, name, Signals.checked(json, name)), Boolean.class);
+    }
+
+    @Override
+    public boolean pause(String function) {
+        return requester().ask(new Request.Pause(function, true), Boolean.class);
+    }
+
+    @Override
+    public boolean resume(String function) {
+        return requester().ask(new Request.Pause(function, false), Boolean.class);
+    }
+
+    @Override
+    public List<String> paused() {
+        return rules().paused();
+    }
+
+    @Override
+    public List<Schedule> schedules() {
+        return rules().schedules();
+    }
+
+    @Override
+    public Map<String, Limit> limits() {
+        return rules().limits();
+    }
+
+    private Request.Rules rules() {
+        return requester().ask(new Request.ListRules(), Request.Rules.class);
+    }
+}

@@ -1,0 +1,233 @@
+package dev.hypha.durable.internal;
+
+import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.security.Identity;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.transport.PeerInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the requests of a node without the store to a worker, and answers those of others. Thread safe.
+///
+/// These are messages and not distributed functions, so that a client needs only the right to the function that it
+/// submits, and a request waits for no slot.
+final class Relay {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /// Longer than the store's own timeout, whose message is the better one.
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final int ANSWERING_MAX = 1_024;
+    private static final int ASKERS_MAX = 16;
+    private static final int ROUNDS_MAX = 3;
+
+    /// Stands for the answer of a node that does not have this library.
+    private static final byte[] NO_SERVICE = new byte[0];
+
+    private final NodeBridge node;
+    private final Function<List<Identity>, Desk> desks;
+    private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+    private final AtomicLong numbers = new AtomicLong();
+    private final Semaphore answering = new Semaphore(ANSWERING_MAX);
+    private volatile @Nullable NodeId preferred;
+    private volatile boolean closed;
+
+    /// @param askers those on whose behalf the sender asks. They can only reduce its rights
+    record Question(List<String> askers, Request<?> request) {}
+
+    /// @param json the value, if there is no refusal
+    record Answer(String json, Optional<Refusal> refusal) {}
+
+    /// A [DurableException].
+    record Refusal(DurableException.Kind kind, String code, String message) {}
+
+    private record Pending(NodeId worker, CompletableFuture<Optional<byte[]>> answer) {}
+
+    /// @param desks opens this node's desk for the given askers
+    Relay(NodeBridge node, Function<List<Identity>, Desk> desks) {
+        this.node = node;
+        this.desks = desks;
+    }
+
+    // ---- asking
+
+    /// Asks one worker after the other, beginning with the one that has answered last.
+    <T> T ask(Request<T> request, Class<T> type, List<Identity> askers) {
+        String question =
+                Json.write(new Question(askers.stream().map(Identity::uri).toList(), request));
+        try {
+            @Nullable DurableException trouble = null;
+            for (int round = 0; round < ROUNDS_MAX; round++) {
+                boolean lost = false;
+                for (NodeId worker : workers()) {
+                    Optional<Answer> answer = askOne(worker, question);
+                    Optional<Refusal> refusal = answer.flatMap(Answer::refusal);
+                    if (answer.isEmpty()) {
+                        lost = true;
+                        trouble = Errors.unavailable(
+                                "node " + worker + " has not answered a request about durable calls");
+                        if (!request.repeatable()) {
+                            throw trouble;
+                        }
+                    } else if (refusal.isEmpty()) {
+                        preferred = worker;
+                        return Json.read(answer.get().json(), type);
+                    } else if (!Set.of(Errors.NO_STORE, Errors.OTHER_STORE, Errors.CLOSED)
+                            .contains(refusal.get().code())) {
+                        preferred = refusal.get().kind() == DurableException.Kind.UNAVAILABLE ? null : worker;
+                        throw new DurableException(
+                                refusal.get().kind(),
+                                refusal.get().code(),
+                                refusal.get().message());
+                    } else if (refusal.get().code().equals(Errors.CLOSED)) {
+                        trouble = Errors.unavailable("node " + worker + " is leaving");
+                    }
+                }
+                if (!lost) {
+                    break;
+                }
+            }
+            throw trouble != null
+                    ? trouble
+                    : Errors.noStore("neither this node nor a worker that it is connected to has");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Errors.unavailable("the thread was interrupted while it waited for a worker");
+        }
+    }
+
+    private List<NodeId> workers() throws InterruptedException {
+        long until = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+        while (true) {
+            if (closed) {
+                throw Errors.closed();
+            }
+            List<NodeId> workers = node.peers().values().stream()
+                    .filter(each -> each.hello().runsCalls())
+                    .map(each -> each.hello().node())
+                    .collect(Collectors.toCollection(ArrayList::new));
+            if (!workers.isEmpty() || node.runtime().self().runsCalls()) {
+                Collections.shuffle(workers);
+                @Nullable NodeId first = preferred;
+                workers.sort(Comparator.comparing(each -> !each.equals(first)));
+                return workers;
+            }
+            if (System.nanoTime() - until > 0) {
+                throw Errors.unavailable("no worker is connected through which this client could reach the store");
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /// @return empty if the connection has closed
+    private Optional<Answer> askOne(NodeId worker, String question) throws InterruptedException {
+        long number = numbers.incrementAndGet();
+        CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
+        pending.put(number, new Pending(worker, answer));
+        try {
+            if (!node.send(DurableLibrary.SECTION, worker, Messages.of(Messages.QUESTION, number, question))) {
+                return Optional.empty();
+            }
+            return answer.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .map(message -> message.length == 0
+                            ? refusing(Errors.noStore("the node lacks"))
+                            : Json.read(Messages.text(message), Answer.class));
+        } catch (ExecutionException | TimeoutException e) {
+            preferred = null;
+            throw Errors.unavailable("node " + worker + " has not answered within " + Durations.text(ANSWER_TIMEOUT));
+        } finally {
+            pending.remove(number);
+        }
+    }
+
+    void answered(NodeId from, long number, byte[] message) {
+        @Nullable Pending waiting = pending.get(number);
+        if (waiting != null && waiting.worker().equals(from)) {
+            waiting.answer().complete(Optional.of(message));
+        }
+    }
+
+    void hasNoService(NodeId worker) {
+        completeAll(worker, Optional.of(NO_SERVICE));
+    }
+
+    void connectionsChanged(NodeId worker) {
+        completeAll(worker, Optional.empty());
+    }
+
+    private void completeAll(NodeId worker, Optional<byte[]> answer) {
+        pending.values().stream()
+                .filter(each -> each.worker().equals(worker))
+                .forEach(each -> each.answer().complete(answer));
+    }
+
+    void close() {
+        closed = true;
+        pending.values().forEach(each -> each.answer().complete(Optional.empty()));
+    }
+
+    // ---- answering
+
+    /// Called on an event loop.
+    void asked(PeerInfo from, long number, byte[] message) {
+        boolean hasRoom = answering.tryAcquire();
+        byte[] kept = hasRoom ? message : NO_SERVICE;
+        Thread.startVirtualThread(() -> {
+            try {
+                Answer answer = hasRoom
+                        ? answer(from.identity(), Messages.text(kept))
+                        : refusing(Errors.unavailable("the worker has more than " + ANSWERING_MAX + " open requests"));
+                boolean unusedSent = node.send(
+                        DurableLibrary.SECTION,
+                        from.hello().node(),
+                        Messages.of(Messages.ANSWER, number, Json.write(answer)));
+            } finally {
+                answering.release(hasRoom ? 1 : 0);
+            }
+        });
+    }
+
+    private Answer answer(Identity peer, String text) {
+        try {
+            Question question = Json.read(text, Question.class);
+            if (question.askers().size() > ASKERS_MAX) {
+                throw new IllegalArgumentException("it names more than " + ASKERS_MAX + " callers");
+            }
+            List<Identity> askers = Stream.concat(question.askers().stream().map(Identity::new), Stream.of(peer))
+                    .distinct()
+                    .toList();
+            return new Answer(Json.write(question.request().at(desks.apply(askers))), Optional.empty());
+        } catch (DurableException e) {
+            return refusing(e);
+        } catch (RuntimeException e) {
+            return refusing(Errors.badValue("the worker cannot read a request about durable calls (" + e
+                    + "); give it the same release of Hypha as this client, or a later one"));
+        }
+    }
+
+    private static Answer refusing(DurableException e) {
+        return new Answer("", Optional.of(new Refusal(e.kind(), e.code(), Errors.withoutCode(e))));
+    }
+}

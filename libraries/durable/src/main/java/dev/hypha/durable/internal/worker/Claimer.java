@@ -1,0 +1,241 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.Placement;
+import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.store.Claim;
+import dev.hypha.durable.internal.store.Claims;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.spi.FunctionDescriptor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses the queues from which a worker claims, and starts what it gets. Queues of one priority take turns, so the
+/// backlog of one function does not hold up the others. Used by the worker's thread.
+final class Claimer {
+    private static final int KINDS_MAX = 10_000;
+    private static final int BATCH_MAX = 500;
+
+    private final WorkerContext context;
+    private final Runs runs;
+    private final LeaseKeeper leases;
+    private final Recorder recorder;
+    private final Map<Long, FunctionDescriptor<?, ?>> runnable = new HashMap<>();
+    private final Map<Long, Optional<Source>> sources = new HashMap<>();
+
+    /// The queues that may have due calls.
+    private final Set<Long> due = new HashSet<>();
+
+    private Set<String> paused = Set.of();
+    private long turns;
+    private @Nullable Reservation reservation;
+    private @Nullable Run suspect;
+
+    /// A queue whose function this worker has.
+    private static final class Source {
+        final long queue;
+        final CallKind kind;
+        final FunctionDescriptor<?, ?> function;
+        final Placement placement;
+        long lastTurn;
+
+        Source(CallKind kind, FunctionDescriptor<?, ?> function) {
+            this.queue = kind.queue();
+            this.kind = kind;
+            this.function = function;
+            this.placement = kind.readPlacement();
+        }
+    }
+
+    /// A call that must run alone, for which this worker lets its other calls end.
+    private record Reservation(long lease, long seq, Source source) {}
+
+    /// How claiming has ended.
+    enum Result {
+        /// Nothing is due, or no slot is free.
+        DONE,
+        /// More can be claimed at once.
+        MORE,
+        /// Calls are due and slots are free, but the node has no room. Nothing tells when it has.
+        NO_ROOM
+    }
+
+    Claimer(WorkerContext context, Runs runs, LeaseKeeper leases, Recorder recorder) {
+        this.context = context;
+        this.runs = runs;
+        this.leases = leases;
+        this.recorder = recorder;
+        context.host().runnable().forEach(each -> runnable.put(each.id(), each));
+    }
+
+    /// May be called by any thread.
+    boolean canRun(long function) {
+        return runnable.containsKey(function);
+    }
+
+    void mayHaveCalls(long queue) {
+        due.add(queue);
+    }
+
+    /// Takes over what the store has told.
+    void update(DurableStore store, long lease, Claims.Look look) {
+        paused = look.paused();
+        due.clear();
+        look.queues().forEach((queue, first) -> {
+            if (first <= look.now()) {
+                due.add(queue);
+            }
+        });
+        if (reservation != null
+                || isBusyWithSuspect()
+                || runs.isRetired()
+                || context.cluster().isRefused()) {
+            return;
+        }
+        for (var each : look.suspects().entrySet()) {
+            Optional<Source> source = sourceOf(store, each.getValue()).filter(it -> !isPaused(it) && room(it) > 0);
+            if (source.isPresent() && store.claims().reserve(lease, each.getKey())) {
+                reservation = new Reservation(lease, each.getKey(), source.get());
+                return;
+            }
+        }
+    }
+
+    private boolean isBusyWithSuspect() {
+        return suspect != null && suspect.hasSlot();
+    }
+
+    /// Whether the store should be asked again, because a call that ran alone has made room for the next.
+    boolean takeSuspectEnded() {
+        boolean ended = suspect != null && !suspect.hasSlot();
+        if (ended) {
+            suspect = null;
+        }
+        return ended;
+    }
+
+    /// Makes the reservations in the store and here the same.
+    void reconcile(DurableStore store, long lease, Set<Long> reserved) {
+        if (reservation != null && !reserved.contains(reservation.seq())) {
+            reservation = null;
+        }
+        for (long seq : reserved) {
+            if (reservation == null || reservation.seq() != seq) {
+                store.claims().unreserve(lease, seq);
+            }
+        }
+    }
+
+    Result claim(DurableStore store, long lease) {
+        if (reservation != null) {
+            return claimAlone(store, reservation);
+        }
+        List<Source> order = new ArrayList<>();
+        for (long queue : List.copyOf(due)) {
+            sourceOf(store, queue).filter(it -> !isPaused(it)).ifPresentOrElse(order::add, () -> due.remove(queue));
+        }
+        order.sort(Comparator.<Source>comparingInt(it -> -it.kind.priority()).thenComparingLong(it -> it.lastTurn));
+        Result result = Result.DONE;
+        for (Source source : order) {
+            int room = room(source);
+            int free = runs.takeFreeSlots();
+            if (free == 0) {
+                return Result.DONE;
+            }
+            int wanted = Math.min(Math.min(free, room), BATCH_MAX);
+            runs.returnSlots(free - wanted);
+            if (wanted == 0) {
+                result = Result.NO_ROOM;
+            } else if (claimFrom(store, lease, source, wanted) < wanted) {
+                due.remove(source.queue);
+            } else if (wanted < free) {
+                return Result.MORE; // before a queue of a lower priority takes the slots
+            }
+        }
+        return result;
+    }
+
+    /// @param slots those that are taken for the calls
+    private int claimFrom(DurableStore store, long lease, Source source, int slots) {
+        source.lastTurn = ++turns;
+        int started = 0;
+        try {
+            for (Claim claim : store.claims().claim(as(lease, source), source.queue, slots)) {
+                Run run = new Run(runs, claim, source.function, 1);
+                started++;
+                start(run, lease);
+            }
+            return started;
+        } finally {
+            runs.returnSlots(slots - started);
+        }
+    }
+
+    private Result claimAlone(DurableStore store, Reservation reserved) {
+        if (!runs.takeAllSlots()) {
+            return Result.DONE;
+        }
+        reservation = null;
+        int unused = context.concurrency();
+        try {
+            recorder.recordNotes(store); // so that a crash does not count against the calls that only wait
+            var _ = recorder.recordReports(store);
+            for (Claim claim : store.claims().claimReserved(as(reserved.lease(), reserved.source()), reserved.seq())) {
+                Run run = new Run(runs, claim, reserved.source().function, unused);
+                unused = 0;
+                suspect = run;
+                start(run, reserved.lease());
+                return Result.DONE;
+            }
+            store.claims().unreserve(reserved.lease(), reserved.seq());
+            return Result.MORE;
+        } finally {
+            runs.returnSlots(unused);
+        }
+    }
+
+    /// The run is in the table before the lease is checked, so a lapse either stops it or prevents its start.
+    private void start(Run run, long lease) {
+        runs.add(run);
+        run.start(() -> leases.current().equals(OptionalLong.of(lease)));
+    }
+
+    private Claims.Claimant as(long lease, Source source) {
+        return new Claims.Claimant(
+                lease,
+                context.node().name(),
+                source.kind.function(),
+                source.function.traits().idempotent());
+    }
+
+    private int room(Source source) {
+        return context.host().room(source.function, source.placement);
+    }
+
+    private boolean isPaused(Source source) {
+        return paused.contains(source.kind.function()) || paused.contains(DurableOperator.ALL_FUNCTIONS);
+    }
+
+    /// @return empty if the queue has no calls, or this worker lacks their function
+    private Optional<Source> sourceOf(DurableStore store, long queue) {
+        if (!sources.containsKey(queue)) {
+            if (sources.size() == KINDS_MAX) {
+                sources.clear();
+            }
+            store.claims().kindOf(queue).ifPresent(kind -> {
+                sources.put(
+                        queue,
+                        Optional.ofNullable(runnable.get(kind.functionId())).map(it -> new Source(kind, it)));
+            });
+        }
+        return sources.getOrDefault(queue, Optional.empty());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.Failure;
+import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.store.Claim;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Report;
+import dev.hypha.durable.internal.store.Reports;
+import dev.hypha.durable.internal.store.RunId;
+import dev.hypha.spi.internal.NodeLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+
+/// Writes what the runs of a worker report, in batches. What the store has not confirmed is kept and written again.
+/// Used by the worker's thread.
+final class Recorder {
+    private static final Logger LOG = NodeLog.of(Worker.class);
+    private static final int BATCH_MAX = 500;
+    private static final int BATCH_BYTES_MAX = 8 << 20;
+
+    private final WorkerContext context;
+    private final Runs runs;
+    private final List<Runs.Ended> batch = new ArrayList<>();
+    private final Map<String, Long> counts = new ConcurrentHashMap<>();
+
+    /// What follows from the reports.
+    ///
+    /// @param freedKeys whether limited calls may be admitted
+    /// @param requeued whether calls are to run again
+    record Effects(boolean freedKeys, boolean requeued) {}
+
+    Recorder(WorkerContext context, Runs runs) {
+        this.context = context;
+        this.runs = runs;
+    }
+
+    /// The runs that were reported, by how they ended.
+    Map<String, Long> counts() {
+        return Map.copyOf(counts);
+    }
+
+    Effects recordReports(DurableStore store) {
+        boolean freedKeys = false;
+        boolean requeued = false;
+        while (fillBatch()) {
+            List<Report> reports = batch.stream().map(Runs.Ended::report).toList();
+            if (reports.stream()
+                    .anyMatch(each -> each instanceof Report.Retried || each instanceof Report.HandedBack)) {
+                requeued = true;
+                recordNotes(store); // the next run needs the last checkpoint
+            }
+            Set<RunId> accepted = store.reports().record(reports);
+            Map<String, List<Long>> byOrigin = new HashMap<>();
+            for (Runs.Ended each : batch) {
+                Claim claim = each.run().claim();
+                runs.remove(each.run());
+                freedKeys |= claim.lane().isPresent();
+                count(each, accepted.contains(claim.run()));
+                if (each.report() instanceof Report.Succeeded || each.report() instanceof Report.Failed) {
+                    byOrigin.computeIfAbsent(claim.origin(), _ -> new ArrayList<>())
+                            .add(claim.run().seq());
+                }
+            }
+            batch.clear();
+            byOrigin.forEach(context.cluster()::ended);
+        }
+        return new Effects(freedKeys, requeued);
+    }
+
+    private boolean fillBatch() {
+        if (!batch.isEmpty()) {
+            return true;
+        }
+        long bytes = 0;
+        while (batch.size() < BATCH_MAX && bytes < BATCH_BYTES_MAX) {
+            Optional<Runs.Ended> next = runs.nextEnded();
+            if (next.isEmpty()) {
+                break;
+            }
+            batch.add(next.get());
+            bytes += next.get().report() instanceof Report.Succeeded it
+                    ? it.result().size()
+                    : 0;
+        }
+        return !batch.isEmpty();
+    }
+
+    private void count(Runs.Ended ended, boolean accepted) {
+        String outcome = !accepted
+                ? "refused"
+                : switch (ended.report()) {
+                    case Report.Succeeded _ -> "succeeded";
+                    case Report.Failed it -> it.failure() instanceof Failure.Cancelled ? "cancelled" : "failed";
+                    case Report.Retried _ -> "retried";
+                    case Report.HandedBack _ -> "handed_back";
+                };
+        counts.merge(outcome, 1L, Long::sum);
+        if (outcome.equals("failed") && ended.report() instanceof Report.Failed it) {
+            Claim claim = ended.run().claim();
+            LOG.warn(
+                    "HYP-DUR-018 the durable call '{}' of {} has failed for good: {} {}. See 'hypha durable describe'",
+                    claim.id(),
+                    claim.call().kind().function(),
+                    it.failure().code(),
+                    it.failure().message());
+        }
+    }
+
+    /// Writes what runs wait for, and their checkpoints.
+    void recordNotes(DurableStore store) {
+        Map<Run, Reports.Note> notes = new HashMap<>();
+        long bytes = 0;
+        for (Run run : List.copyOf(runs.changed())) {
+            runs.changed().remove(run);
+            Optional<Reports.Note> note = run.note();
+            if (note.isPresent()) {
+                notes.put(run, note.get());
+                bytes += note.get().checkpoint().map(CheckedBytes::size).orElse(0);
+            }
+            if (notes.size() == BATCH_MAX || bytes >= BATCH_BYTES_MAX) {
+                write(store, notes);
+                bytes = 0;
+            }
+        }
+        write(store, notes);
+    }
+
+    private void write(DurableStore store, Map<Run, Reports.Note> notes) {
+        if (notes.isEmpty()) {
+            return;
+        }
+        try {
+            store.reports().note(List.copyOf(notes.values()));
+        } catch (RuntimeException | Error e) {
+            runs.changed().addAll(notes.keySet());
+            throw e;
+        }
+        notes.forEach(Run::noted);
+        notes.clear();
+    }
+}

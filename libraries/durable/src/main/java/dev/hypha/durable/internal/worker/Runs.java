@@ -1,0 +1,191 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.durable.internal.store.Report;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// The runs of one worker, and what they hand to its thread: reports, notes, timers and free slots. Thread safe.
+final class Runs {
+    private final WorkerContext context;
+    private final Alarm alarm;
+
+    /// Fair, so that a call that has waited continues before a new one is claimed.
+    private final Semaphore slots;
+
+    /// From the claim until the report is recorded, by the number of the call.
+    private final Map<Long, Run> current = new ConcurrentHashMap<>();
+
+    private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+    private final Set<Run> changed = ConcurrentHashMap.newKeySet();
+    private final NavigableSet<Timer> timers =
+            new ConcurrentSkipListSet<>(Comparator.comparingLong(Timer::expires).thenComparingLong(Timer::number));
+    private final AtomicLong timerNumbers = new AtomicLong();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private volatile long storeTime;
+    private volatile boolean collecting;
+    private volatile boolean retired;
+
+    /// A run whose report is not recorded yet.
+    record Ended(Run run, Report report) {}
+
+    /// Wakes a run at a time of the store's clock.
+    record Timer(long expires, long number, Run run) {}
+
+    Runs(WorkerContext context, Alarm alarm) {
+        this.context = context;
+        this.alarm = alarm;
+        this.slots = new Semaphore(context.concurrency(), true);
+    }
+
+    WorkerContext context() {
+        return context;
+    }
+
+    // ---- the table
+
+    void add(Run run) {
+        @Nullable Run earlier = current.put(run.runId().seq(), run);
+        if (earlier != null) {
+            earlier.handBack();
+        }
+    }
+
+    void remove(Run run) {
+        current.remove(run.runId().seq(), run);
+    }
+
+    Optional<Run> find(long seq) {
+        return Optional.ofNullable(current.get(seq));
+    }
+
+    Collection<Run> all() {
+        return current.values();
+    }
+
+    void retire() {
+        retired = true;
+        all().forEach(Run::handBackIfCheap);
+    }
+
+    boolean isRetired() {
+        return retired;
+    }
+
+    // ---- slots
+
+    int takeFreeSlots() {
+        return slots.hasQueuedThreads() ? 0 : slots.drainPermits();
+    }
+
+    boolean hasFreeSlot() {
+        return slots.availablePermits() > 0;
+    }
+
+    boolean takeAllSlots() {
+        return slots.tryAcquire(context.concurrency());
+    }
+
+    void awaitSlot() throws InterruptedException {
+        slots.acquire();
+    }
+
+    /// Returns slots that the worker's thread has not used.
+    void returnSlots(int count) {
+        slots.release(count);
+    }
+
+    /// Returns the slots of a run.
+    void freeSlots(int count) {
+        slots.release(count);
+        if (!collecting || isIdle()) {
+            alarm.ring();
+        }
+    }
+
+    private boolean isIdle() {
+        return slots.availablePermits() == context.concurrency();
+    }
+
+    int running() {
+        return (int) all().stream().filter(Run::hasSlot).count();
+    }
+
+    AtomicInteger waiting() {
+        return waiting;
+    }
+
+    // ---- reports and notes
+
+    void ended(Run run, Report report) {
+        ended.add(new Ended(run, report));
+    }
+
+    /// Gives the other runs a moment to end too, so that short calls share their commits.
+    void collect(long nanos) {
+        if (ended.isEmpty()) {
+            return;
+        }
+        collecting = true;
+        long until = System.nanoTime() + nanos;
+        while (!isIdle() && until - System.nanoTime() > 0) {
+            alarm.await(until - System.nanoTime());
+        }
+        collecting = false;
+    }
+
+    Optional<Ended> nextEnded() {
+        return Optional.ofNullable(ended.poll());
+    }
+
+    Set<Run> changed() {
+        return changed;
+    }
+
+    // ---- timers
+
+    Timer setTimer(long expires, Run run) {
+        Timer timer = new Timer(expires, timerNumbers.incrementAndGet(), run);
+        timers.add(timer);
+        alarm.ring();
+        return timer;
+    }
+
+    void cancel(Timer timer) {
+        timers.remove(timer);
+    }
+
+    OptionalLong nextTimer() {
+        Iterator<Timer> first = timers.iterator();
+        return first.hasNext() ? OptionalLong.of(first.next().expires()) : OptionalLong.empty();
+    }
+
+    /// The latest time that the store has told.
+    long storeTime() {
+        return storeTime;
+    }
+
+    void fireTimers(long now) {
+        storeTime = now;
+        for (Timer each : timers) {
+            if (each.expires() > now) {
+                return;
+            }
+            timers.remove(each);
+            each.run().notice();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.NodeId;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.spi.internal.ErrorGuard;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// What the parts of a worker share.
+///
+/// @param store opens the store on first use, and throws [DurableException] as long as it cannot
+/// @param concurrency how many calls run at once, without those that wait
+public record WorkerContext(
+        NodeId node,
+        CallHost host,
+        Supplier<DurableStore> store,
+        Cluster cluster,
+        int concurrency,
+        Duration lease,
+        Duration retention) {
+
+    /// The other nodes, as far as a worker needs them.
+    public interface Cluster {
+        /// Whether the other workers have another store, so that this one must claim nothing.
+        boolean isRefused();
+
+        /// Tells a node that calls have ended which it has submitted.
+        void ended(String origin, List<Long> seqs);
+
+        /// Lets all workers look for work.
+        void wakeAll();
+    }
+
+    DurableStore open() {
+        return store.get();
+    }
+
+    /// Starts a thread of the platform, because functions that compute can occupy all carriers of virtual ones.
+    void startThread(String work, Runnable loop) {
+        Thread.ofPlatform()
+                .daemon()
+                .name("hypha-durable-" + work + "-" + node)
+                .start(ErrorGuard.restarting("the " + work + " of durable calls", loop));
+    }
+}
