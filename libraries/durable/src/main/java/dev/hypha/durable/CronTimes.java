@@ -41,17 +41,18 @@ final class CronTimes {
 
     Instant next(Instant after) {
         Instant from = after.truncatedTo(ChronoUnit.SECONDS);
+        ZoneOffset offset = rules.getOffset(from);
+        @Nullable ZoneOffsetTransition change = rules.nextTransition(from);
         while (true) {
-            // `from` itself is excluded, so the offset is that of the second after it.
-            ZoneOffset offset = rules.getOffset(from.plusSeconds(1));
             LocalDateTime local = nextLocal(LocalDateTime.ofInstant(from, offset));
             Instant found = local.toInstant(offset);
-            @Nullable ZoneOffsetTransition change = rules.nextTransition(from.plusSeconds(1));
             if (change != null && !found.isBefore(change.getInstant())) {
                 if (change.isGap() && !everyHour && local.isBefore(change.getDateTimeAfter())) {
                     return change.getInstant();
                 }
                 from = change.getInstant().minusSeconds(1);
+                offset = change.getOffsetAfter();
+                change = rules.nextTransition(change.getInstant());
             } else if (everyHour || !isRepeated(local, offset)) {
                 return found;
             } else {

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 
 /// A real PostgreSQL on loopback, which can be killed and started again. One for all test classes, as it takes
 /// seconds to make; it ends with the JVM.
-final class Postgres {
+public final class Postgres {
     private static final int ATTEMPTS_MAX = 400;
 
     private static Postgres shared;
@@ -24,7 +24,7 @@ final class Postgres {
     private List<String> command = List.of();
 
     /// The server, started by whoever asks first.
-    static synchronized Postgres shared() throws IOException {
+    public static synchronized Postgres shared() throws IOException {
         if (shared == null) {
             shared = new Postgres(Files.createTempDirectory("hypha-postgres").resolve("data"));
         }
@@ -38,7 +38,7 @@ final class Postgres {
                 .setCleanDataDirectory(true)
                 .setPGStartupWait(Duration.ofSeconds(30))
                 .setServerConfig("listen_addresses", "127.0.0.1")
-                .setServerConfig("max_connections", "30")
+                .setServerConfig("max_connections", "100")
                 .setServerConfig("fsync", "on") // as PostgreSQL is unless told otherwise
                 .setServerConfig("full_page_writes", "on")
                 .setServerConfig("synchronous_commit", "on")
@@ -46,7 +46,7 @@ final class Postgres {
     }
 
     /// SIGKILL, to the server and so to all its processes.
-    void kill() throws IOException {
+    public void kill() throws IOException {
         Path pidFile = pidFile();
         ProcessHandle postmaster = postmaster();
         command = command(postmaster.info());
@@ -65,7 +65,7 @@ final class Postgres {
     }
 
     /// Sends a signal to all its processes, such as `-STOP` and `-CONT`.
-    void signal(String name) throws IOException, InterruptedException {
+    public void signal(String name) throws IOException, InterruptedException {
         List<String> kill = new ArrayList<>(List.of("kill", name));
         kill.add(String.valueOf(postmaster().pid()));
         postmaster().descendants().forEach(each -> kill.add(String.valueOf(each.pid())));
@@ -88,7 +88,7 @@ final class Postgres {
     }
 
     /// After [#kill].
-    void restart() throws IOException, InterruptedException {
+    public void restart() throws IOException, InterruptedException {
         Process process = launch();
         for (int attempt = 1; !accepts(); attempt++) {
             if (attempt == ATTEMPTS_MAX) {
@@ -120,15 +120,15 @@ final class Postgres {
         return data;
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres";
     }
 
-    DataSource connections() {
+    public DataSource connections() {
         return server.getPostgresDatabase();
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         try (Connection connection = connections().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);

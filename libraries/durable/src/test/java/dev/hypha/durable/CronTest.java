@@ -1,0 +1,65 @@
+package dev.hypha.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CronTest {
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+    private static List<String> next(String expression, String after, int count) {
+        Cron cron = Cron.of(expression, BERLIN);
+        return Stream.iterate(cron.next(Instant.parse(after)), cron::next)
+                .limit(count)
+                .map(each -> each.atZone(BERLIN).toOffsetDateTime().toString().substring(5))
+                .toList();
+    }
+
+    @Test
+    void aTimeThatDoesNotExistRunsWhenTheClocksChange() {
+        assertEquals(
+                List.of("03-27T02:30+01:00", "03-28T03:00+02:00", "03-29T02:30+02:00"),
+                next("30 2 * * *", "2027-03-27T00:00:00Z", 3));
+        assertEquals(List.of("03-28T03:00+02:00"), next("30 2 * * *", "2027-03-28T00:59:59.5Z", 1));
+        assertEquals(List.of("03-28T03:00+02:00"), next("30 2 28 3 *", "2026-04-01T00:00:00Z", 1));
+    }
+
+    @Test
+    void aTimeThatExistsTwiceRunsOnce() {
+        assertEquals(
+                List.of("10-30T02:30+02:00", "10-31T02:30+02:00", "11-01T02:30+01:00"),
+                next("30 2 * * *", "2027-10-30T00:00:00Z", 3));
+    }
+
+    @Test
+    void anExpressionForEveryHourGoesOnThroughBothChanges() {
+        assertEquals(
+                List.of("10-31T02:30+02:00", "10-31T02:00+01:00", "10-31T02:30+01:00", "10-31T03:00+01:00"),
+                next("*/30 * * * *", "2027-10-31T00:00:00Z", 4));
+        assertEquals(List.of("03-28T01:30+01:00", "03-28T03:30+02:00"), next("30 * * * *", "2027-03-28T00:00:00Z", 2));
+    }
+
+    @Test
+    void daysAreThoseOfUnix() {
+        assertEquals(List.of("01-03T09:00+01:00"), next("0 9 * * 0", "2027-01-01T00:00:00Z", 1));
+        assertEquals(
+                List.of("01-04T09:00+01:00", "01-05T09:00+01:00", "01-11T09:00+01:00"),
+                next(" 0  9 5 * MON", "2027-01-01T00:00:00Z", 3));
+        assertEquals(List.of("02-29T00:00+01:00"), next("0 0 29 2 *", "2028-03-01T00:00:00Z", 1));
+    }
+
+    @Test
+    void whatIsNoExpressionIsRefused() {
+        for (String expression : List.of("", "* * * *", "0 0 0 * * *", "61 * * * *", "0 0 30 2 *")) {
+            String message = assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
+                    .getMessage();
+            assertTrue(message.startsWith("HYP-DUR-017 '" + expression + "'"), message);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.hypha.durable;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/// The tests of the API once more, on PostgreSQL. The build runs only the store's contract there.
+@Tag("long")
+class OnPostgresTest {
+    @Nested
+    class Submit extends SubmitTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Recovery extends RecoveryTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Parents extends ParentsTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Limits extends LimitsTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+}

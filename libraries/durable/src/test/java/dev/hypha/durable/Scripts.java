@@ -1,0 +1,51 @@
+package dev.hypha.durable;
+
+import dev.hypha.annotations.DistributedFunction;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Functions that run what a test has registered under a name, and count their starts.
+public final class Scripts {
+    private final Map<String, Callable<String>> bodies = new ConcurrentHashMap<>();
+    private final List<String> starts = new CopyOnWriteArrayList<>();
+
+    /// How far a function has come.
+    public record Position(int done) {}
+
+    void define(String name, Callable<String> body) {
+        bodies.put(name, body);
+    }
+
+    List<String> starts() {
+        return List.copyOf(starts);
+    }
+
+    int starts(String name) {
+        return Collections.frequency(starts, name);
+    }
+
+    private String run(String name) throws Exception {
+        starts.add(name);
+        return bodies.getOrDefault(name, () -> name + " done").call();
+    }
+
+    @DistributedFunction(name = "test.repeatable", idempotent = true, checkpoint = Position.class)
+    public String repeatable(String name) throws Exception {
+        return run(name);
+    }
+
+    @DistributedFunction(name = "test.once")
+    public String once(String name) throws Exception {
+        return run(name);
+    }
+
+    @DistributedFunction(name = "test.fill")
+    public byte[] fill(int bytes) {
+        return new byte[bytes];
+    }
+}

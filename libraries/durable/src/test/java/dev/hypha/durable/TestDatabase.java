@@ -1,0 +1,75 @@
+package dev.hypha.durable;
+
+import dev.hypha.checkpoint.jdbc.Postgres;
+import dev.hypha.durable.internal.store.Database;
+import dev.hypha.durable.internal.store.DurableStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.sqlite.SQLiteDataSource;
+
+/// An empty database for one test: a SQLite file, or a schema of the shared PostgreSQL.
+public record TestDatabase(DataSource source, Map<String, String> keys) {
+    private static final AtomicInteger SCHEMAS = new AtomicInteger();
+
+    public static TestDatabase sqlite(Path file) {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + file);
+        source.setBusyTimeout(60_000);
+        return new TestDatabase(source, Map.of("durable.path", file.toString()));
+    }
+
+    public static TestDatabase postgres() throws IOException, SQLException {
+        String schema = "test_" + SCHEMAS.incrementAndGet();
+        Postgres.shared().execute("CREATE SCHEMA " + schema);
+        return postgres(Postgres.shared().url() + "?currentSchema=" + schema);
+    }
+
+    public static TestDatabase postgres(String url) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        source.setUser("postgres");
+        return new TestDatabase(source, Map.of("durable.url", url, "durable.username", "postgres"));
+    }
+
+    public boolean isSqlite() {
+        return keys.containsKey("durable.path");
+    }
+
+    public DurableStore open() {
+        return DurableStore.open(
+                isSqlite()
+                        ? Database.sqlite(Path.of(keys.get("durable.path")))
+                        : Database.postgres(keys.get("durable.url"), Optional.of("postgres"), Optional.empty()));
+    }
+
+    /// Runs a statement in which `$calls` stands for `hypha_durable_calls`, and returns the first column.
+    public List<String> sql(String text) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            List<String> column = new ArrayList<>();
+            if (statement.execute(text.replaceAll("\\$(?=[a-z])", "hypha_durable_"))) {
+                try (ResultSet rows = statement.getResultSet()) {
+                    while (rows.next()) {
+                        column.add(rows.getString(1));
+                    }
+                }
+            }
+            return column;
+        }
+    }
+
+    public long count(String rows) throws SQLException {
+        return Long.parseLong(sql("SELECT count(*) FROM " + rows).getFirst());
+    }
+}

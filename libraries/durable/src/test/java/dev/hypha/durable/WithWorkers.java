@@ -1,0 +1,158 @@
+package dev.hypha.durable;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.hypha.Failure;
+import dev.hypha.Outcome;
+import dev.hypha.durable.internal.TestClock;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.local.LocalRuntimeBuilder;
+import dev.hypha.testkit.internal.Await;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The base of tests that run calls on local nodes. Leases are long, so that only the test ends them.
+abstract class WithWorkers {
+    static final Duration FOR_EVER = ofDays(1_000);
+
+    @TempDir
+    Path folder;
+
+    final Scripts scripts = new Scripts();
+    private final List<LocalRuntime> started = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
+    TestDatabase database;
+    LocalRuntime runtime;
+    Durable durable;
+
+    TestDatabase newDatabase() throws Exception {
+        return TestDatabase.sqlite(folder.resolve("calls.db"));
+    }
+
+    @BeforeEach
+    final void createDatabase() throws Exception {
+        database = newDatabase();
+    }
+
+    @AfterEach
+    final void killAll() throws Exception {
+        started.forEach(WithWorkers::kill);
+        for (AutoCloseable each : resources) {
+            each.close();
+        }
+    }
+
+    private static void kill(LocalRuntime runtime) {
+        runtime.nodes().forEach(node -> runtime.kill(node.id()));
+        runtime.close();
+    }
+
+    void start() {
+        start(4, _ -> {});
+    }
+
+    void start(int concurrency, Consumer<LocalRuntimeBuilder> more) {
+        LocalRuntimeBuilder builder =
+                LocalRuntime.builder().functions(new ScriptsCatalogue()).bind(Scripts.class, scripts);
+        more.accept(builder);
+        runtime = builder.start();
+        started.add(runtime);
+        durable = Durable.start(runtime, options().concurrency(concurrency).lease(ofHours(1)));
+    }
+
+    DurableOptions options() {
+        if (database.isSqlite()) {
+            return DurableOptions.dataSource(database.source());
+        }
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(database.source());
+        pool.setMinimumIdle(0);
+        pool.setAutoCommit(false); // as many applications have it
+        resources.add(pool);
+        return DurableOptions.dataSource(pool);
+    }
+
+    /// Kills the nodes, lets their leases expire, and starts a new one.
+    void crashAndRestart() throws SQLException {
+        kill(runtime);
+        database.sql("DELETE FROM $leases");
+        start();
+    }
+
+    /// Makes a function wait until the latch is opened, or it is stopped.
+    CountDownLatch hold(String name) {
+        CountDownLatch gate = new CountDownLatch(1);
+        scripts.define(name, () -> {
+            gate.await();
+            return name + " done";
+        });
+        return gate;
+    }
+
+    void failAlways(String name) {
+        scripts.define(name, () -> {
+            throw new IllegalStateException(name + " is broken");
+        });
+    }
+
+    void awaitStarts(String name, int count) {
+        Await.until(() -> count + " starts of " + name + " in " + scripts.starts(), () -> scripts.starts(name) >= count);
+    }
+
+    DurableOperator.Details describe(String id) {
+        return durable.operator().describe(id).orElseThrow();
+    }
+
+    CallStatus awaitState(String id, CallState state) {
+        return Await.value(() -> describe(id).status(), status -> status.state() == state);
+    }
+
+    void awaitReason(String id, String part) {
+        var _ = Await.value(() -> describe(id).status().reason(), reason -> reason.contains(part));
+    }
+
+    void advance(Duration time) {
+        var _ = TestClock.advance(runtime, time);
+    }
+
+    String join(String id) throws InterruptedException {
+        return durable.find(id, String.class).orElseThrow().join();
+    }
+
+    Failure failureOf(String id) throws InterruptedException {
+        Outcome<Object> outcome = durable.find(id, Object.class).orElseThrow().outcome();
+        return assertInstanceOf(Outcome.Failed.class, outcome).failure();
+    }
+
+    /// Runs a call to its end, which shows that the worker has had its turn.
+    void passTurn() throws InterruptedException {
+        durable.submit(UUID.randomUUID().toString(), ScriptsCalls.fill(0).priority(-100))
+                .join();
+    }
+
+    static String assertRefused(String code, Executable request) {
+        DurableException refusal = assertThrows(DurableException.class, request);
+        assertEquals(code, refusal.code(), refusal.getMessage());
+        return refusal.getMessage();
+    }
+
+    static void assertContains(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+}
