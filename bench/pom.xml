@@ -115,6 +115,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>coordination-etcd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>rollout</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -140,6 +145,16 @@
       <groupId>dev.hypha</groupId>
       <artifactId>stream-rocksdb</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>durable</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>16.7.1</version>
     </dependency>
   </dependencies>
 

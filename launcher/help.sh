@@ -151,6 +151,7 @@ usage_bench() {
     cat <<'END'
 Usage: ./hypha bench [NAME] [JMH ARGUMENTS]
        ./hypha bench fan-out | observation | coordination | rollout | stream
+       ./hypha bench durable [--short]
        ./hypha bench graph-checkpoints [DIRECTORY [SCALE...]]
        ./hypha bench graph-processes DIRECTORY GRAPH...
 
@@ -170,6 +171,7 @@ peer or a limit in the same run, because only such ratios hold beyond this machi
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls; no JMH
   rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale; no JMH
   stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events; no JMH
+  durable     durable calls on PostgreSQL, against a bare SQL loop and db-scheduler; no JMH
   graph-checkpoints
               a graph job with checkpoints on a disk, against the same without, in turn; no JMH
   graph-processes

@@ -1,5 +1,6 @@
 package dev.hypha.durable;
 
+import dev.hypha.durable.internal.GivenKeys;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -44,6 +45,15 @@ public final class DurableOptions {
     /// @return the options
     public static DurableOptions sqlite(Path file) {
         return new DurableOptions(Map.of("durable.path", file.toAbsolutePath().toString()), null, null);
+    }
+
+    /// The store that keys of the configuration describe.
+    ///
+    /// @param keys `durable.path` or `durable.url`, and any other keys `durable.*`
+    /// @return the options
+    /// @throws DurableException if a key is unknown, or a value is not allowed
+    public static DurableOptions of(Map<String, String> keys) {
+        return new DurableOptions(GivenKeys.check(keys), null, null);
     }
 
     /// The application's own database. A worker keeps one of its connections for its lease, so that a busy pool
@@ -112,7 +122,7 @@ public final class DurableOptions {
 
     /// The application's database.
     ///
-    /// @return empty for [#sqlite]
+    /// @return empty for [#sqlite] and [#of]
     public Optional<DataSource> dataSource() {
         return Optional.ofNullable(dataSource);
     }
