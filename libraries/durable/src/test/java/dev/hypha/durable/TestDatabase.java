@@ -69,6 +69,15 @@ public record TestDatabase(DataSource source, Map<String, String> keys) {
         }
     }
 
+    /// Lets PostgreSQL answer each write as it does when its disk is full.
+    void refuseWritesAsFull() throws SQLException {
+        sql("CREATE FUNCTION full_disk() RETURNS trigger LANGUAGE plpgsql AS"
+                + " 'BEGIN RAISE disk_full USING MESSAGE = ''No space left on device''; END'");
+        for (String table : List.of("calls", "queue", "outcomes", "leases")) {
+            sql("CREATE TRIGGER full_disk BEFORE INSERT OR UPDATE ON $" + table + " EXECUTE FUNCTION full_disk()");
+        }
+    }
+
     public long count(String rows) throws SQLException {
         return Long.parseLong(sql("SELECT count(*) FROM " + rows).getFirst());
     }

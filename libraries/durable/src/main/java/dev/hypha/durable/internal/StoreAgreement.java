@@ -46,7 +46,7 @@ final class StoreAgreement {
     synchronized void opened(String store) {
         own = store;
         node.peers().forEach((id, peer) -> {
-            if (peer.hello().runsCalls() || others.containsKey(id)) {
+            if (concerns(peer)) {
                 tell(id);
             }
         });
@@ -60,7 +60,7 @@ final class StoreAgreement {
             others.remove(id);
             judge();
         }
-        if (peer != null && peer.hello().runsCalls()) {
+        if (peer != null && concerns(peer)) {
             tell(id);
         }
     }
@@ -72,6 +72,11 @@ final class StoreAgreement {
             tell(id);
             judge();
         }
+    }
+
+    /// A worker tells clients too, so that they know before their first submission.
+    private boolean concerns(PeerInfo peer) {
+        return self.runsCalls() || peer.hello().runsCalls();
     }
 
     private void tell(NodeId id) {

@@ -19,7 +19,7 @@ final class UpkeepLoop {
     private final TroubleLog trouble;
     private final TroubleLog damage;
     private final Alarm alarm = new Alarm();
-    private long countAt = System.nanoTime();
+    private volatile long countAt = System.nanoTime();
     private volatile long deadLetters;
     private volatile boolean stopped;
 
@@ -38,7 +38,9 @@ final class UpkeepLoop {
         });
     }
 
+    /// Does all its work now, also what it does seldom.
     void wake() {
+        countAt = System.nanoTime();
         alarm.ring();
     }
 
