@@ -138,6 +138,7 @@ does nothing else.
                   groups, members and certificates
   driverKilled, driverPaused, planPaused, planCancelled, planFailed, plansOfThreeNodes, consumerKilled, nodesAreReplaced
                   rollouts
+  durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams
   kafkaKilledPublisher, kafkaAbandonedJob, kafkaBrokerAway, kafkaSilentPartitions, postgresDroppedCommit

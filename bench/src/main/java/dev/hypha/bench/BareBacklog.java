@@ -54,8 +54,8 @@ final class BareBacklog implements Backlog {
     public void fill(int tasks) throws SQLException {
         Backlog.execute(
                 database,
-                "INSERT INTO bare_tasks (id, arguments) SELECT 'task/' || n, '12345678' FROM generate_series(1, " + tasks
-                        + ") n");
+                "INSERT INTO bare_tasks (id, arguments) SELECT 'task/' || n, '12345678' FROM generate_series(1, "
+                        + tasks + ") n");
     }
 
     @Override

@@ -73,7 +73,8 @@ public final class DurableBacklog implements Backlog {
 
     @Override
     public void work() throws SQLException, InterruptedException {
-        var _ = Durable.start(Objects.requireNonNull(runtime), DurableOptions.of(keys).concurrency(concurrency));
+        var _ = Durable.start(
+                Objects.requireNonNull(runtime), DurableOptions.of(keys).concurrency(concurrency));
         left.await();
         Backlog.awaitEmpty(database, "hypha_durable_queue");
     }

@@ -73,7 +73,8 @@ public final class DurableSpeed {
             for (var each : backlogs.entrySet()) {
                 Round measured = measure(each.getValue(), each.getKey().equals(SCHEDULER) ? tasks / 3 : tasks);
                 if (round >= 0) {
-                    rounds.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(measured);
+                    rounds.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
+                            .add(measured);
                 }
             }
         }
@@ -83,7 +84,11 @@ public final class DurableSpeed {
             double rate = median(all.stream().map(Round::tasksPerSecond));
             rates.put(name, rate);
             System.out.printf(
-                    Locale.ROOT, "%-48s %10.0f %16.3f%n", name, rate, median(all.stream().map(Round::commitsPerTask)));
+                    Locale.ROOT,
+                    "%-48s %10.0f %16.3f%n",
+                    name,
+                    rate,
+                    median(all.stream().map(Round::commitsPerTask)));
         });
         double durable = rates.getOrDefault(DURABLE, 0.0);
         goal("durable / bare loop", durable / rates.getOrDefault(BARE, 0.0), ">= 0.6");
@@ -113,7 +118,10 @@ public final class DurableSpeed {
         DurableBacklog submitter = new DurableBacklog(database, keys, 0, false);
         try (LocalRuntime runtime = submitter.start(1, 0)) {
             Durable durable = Durable.of(runtime);
-            compare("one submit / one bare insert", "<= 1.2", () -> durable.submit(nextId(), DurableBacklogCalls.empty(0)));
+            compare(
+                    "one submit / one bare insert",
+                    "<= 1.2",
+                    () -> durable.submit(nextId(), DurableBacklogCalls.empty(0)));
         }
         submitter.reset();
         try (LocalRuntime runtime = submitter.start(2, 50)) {

@@ -97,13 +97,17 @@ class ClientTest {
 
         client.limit("l", Limit.running(1).starts(5, ofSeconds(1)));
         client.schedule("yearly", Cron.of("0 0 29 2 *", ZoneId.of("Europe/Berlin")), once("report"));
-        scripts.define("parent", () -> Durable.current().step("s", once("step")).join() + " by "
-                + Durable.current().await("go", String.class, ofDays(1)).orElseThrow());
+        scripts.define(
+                "parent",
+                () -> Durable.current().step("s", once("step")).join() + " by "
+                        + Durable.current().await("go", String.class, ofDays(1)).orElseThrow());
         Submitted<String> parent = client.submit("id", repeatable("parent"), Start.NOW.limitedBy("l", "k"));
         assertTrue(client.signal("id", "go", "ann"));
         assertEquals("step done by ann", parent.join());
         assertRefused("HYP-DUR-003", () -> client.submit("id", repeatable("other")));
-        assertEquals("step done by ann", client.find("id", String.class).orElseThrow().join());
+        assertEquals(
+                "step done by ann",
+                client.find("id", String.class).orElseThrow().join());
 
         DurableOperator remote = client.operator();
         DurableOperator local = Durable.of(worker).operator();
@@ -121,8 +125,10 @@ class ClientTest {
         remote.delete("id");
         assertEquals(Optional.empty(), remote.describe("id"));
 
-        try (Connection connection = TestDatabase.sqlite(folder.resolve("calls.db")).source().getConnection()) {
-            assertEquals("a done", client.in(connection).submit("joined", once("a")).join());
+        try (Connection connection =
+                TestDatabase.sqlite(folder.resolve("calls.db")).source().getConnection()) {
+            assertEquals(
+                    "a done", client.in(connection).submit("joined", once("a")).join());
         }
         assertFalse(Files.exists(folder.resolve("ignored.db")));
     }
@@ -157,13 +163,20 @@ class ClientTest {
         }
         assertEquals(
                 List.of("foreign"),
-                client.operator().list(CallQuery.ALL).calls().stream().map(CallStatus::id).toList());
+                client.operator().list(CallQuery.ALL).calls().stream()
+                        .map(CallStatus::id)
+                        .toList());
         forbidden.add("hypha:user/eve");
-        assertRefused("HYP-AUTH-001", () -> client.operator().onBehalfOf(Identity.ofUser("eve")).describe("foreign"));
+        assertRefused(
+                "HYP-AUTH-001",
+                () -> client.operator().onBehalfOf(Identity.ofUser("eve")).describe("foreign"));
 
         TestClock.advance(worker, ofDays(1));
-        Outcome<String> outcome = own.find("waiting", String.class).orElseThrow().outcome();
-        assertInstanceOf(Failure.Denied.class, assertInstanceOf(Outcome.Failed.class, outcome).failure());
+        Outcome<String> outcome =
+                own.find("waiting", String.class).orElseThrow().outcome();
+        assertInstanceOf(
+                Failure.Denied.class,
+                assertInstanceOf(Outcome.Failed.class, outcome).failure());
         assertEquals(List.of(), scripts.starts());
     }
 
@@ -172,9 +185,11 @@ class ClientTest {
         Durable first = Durable.of(worker("a", "calls.db"));
         first.submit("id", once("a")).join();
         Durable second = Durable.of(worker("b", "other.db"));
-        Durable client = Durable.start(start("client", "client=true"), DurableOptions.sqlite(folder.resolve("third.db")));
+        Durable client =
+                Durable.start(start("client", "client=true"), DurableOptions.sqlite(folder.resolve("third.db")));
         for (Durable each : List.of(second, client)) {
-            assertContains("than node a", Await.value(() -> refusalOf(each), message -> message.startsWith("HYP-DUR-011")));
+            assertContains(
+                    "than node a", Await.value(() -> refusalOf(each), message -> message.startsWith("HYP-DUR-011")));
         }
         assertRefused("HYP-DUR-011", () -> second.submit("lost", once("a")));
         assertEquals("b done", first.submit("kept", once("b")).join());
@@ -213,7 +228,8 @@ class ClientTest {
     @Test
     void aPathIsAllThatALocalRuntimeNeeds() throws Exception {
         Path file = Files.writeString(
-                folder.resolve("local.properties"), "mode=local\nlocal.nodes=2\ndurable.path=" + folder.resolve("a/b.db"));
+                folder.resolve("local.properties"),
+                "mode=local\nlocal.nodes=2\ndurable.path=" + folder.resolve("a/b.db"));
         try (DistributedRuntime runtime = DistributedRuntime.open(file)) {
             DurableOperator operator = Durable.of(runtime).operator();
             Await.until(() -> operator.counts().workers().equals(List.of("node-1", "node-2")));

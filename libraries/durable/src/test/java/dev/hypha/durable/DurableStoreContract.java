@@ -150,7 +150,9 @@ abstract class DurableStoreContract {
         assertTrue(succeed(claimed.getFirst()));
         assertFalse(succeed(claimed.getFirst()));
         assertFalse(report(new Report.Failed(claimed.getFirst().run(), BROKEN, OptionalLong.empty())));
-        assertEquals(Optional.of(BYTES), store.queries().ending(first, "a").orElseThrow().result());
+        assertEquals(
+                Optional.of(BYTES),
+                store.queries().ending(first, "a").orElseThrow().result());
         assertEquals(first, submit("a"));
 
         store.advanceClock(ofDays(1));
@@ -159,7 +161,11 @@ abstract class DurableStoreContract {
         assertTrue(store.orders().resume("f"));
         assertEquals(List.of("later"), ids(claim(9)));
         assertEquals(3, store.queries().counts().get(CallState.RUNNING));
-        assertEquals(3, store.queries().list(CallQuery.ALL.in(CallState.RUNNING), Long.MAX_VALUE, 9).size());
+        assertEquals(
+                3,
+                store.queries()
+                        .list(CallQuery.ALL.in(CallState.RUNNING), Long.MAX_VALUE, 9)
+                        .size());
     }
 
     @Test
@@ -221,9 +227,14 @@ abstract class DurableStoreContract {
         assertFalse(store.claims().reserve(lease + 1, seq));
         crash(); // a reservation is no run
         assertTrue(store.claims().reserve(lease, seq));
-        assertEquals(1, store.claims().claimReserved(new Claims.Claimant(lease, "node", "f", true), seq).size());
+        assertEquals(
+                1,
+                store.claims()
+                        .claimReserved(new Claims.Claimant(lease, "node", "f", true), seq)
+                        .size());
         crash();
-        assertInstanceOf(Failure.Poisoned.class, StoredFailure.read(row("a").failure().orElseThrow()));
+        assertInstanceOf(
+                Failure.Poisoned.class, StoredFailure.read(row("a").failure().orElseThrow()));
         assertEquals(1, store.queries().deadLetters());
     }
 
@@ -231,10 +242,13 @@ abstract class DurableStoreContract {
     void anUnsafeCallIsLostOnlyIfItMayHaveStarted() throws Exception {
         submit("a");
         Claims.Claimant unsafe = new Claims.Claimant(lease, "node", "f", false);
-        assertTrue(report(new Report.HandedBack(store.claims().claim(unsafe, KIND.queue(), 1).getFirst().run(), false)));
+        assertTrue(report(new Report.HandedBack(
+                store.claims().claim(unsafe, KIND.queue(), 1).getFirst().run(), false)));
         assertEquals(1, store.claims().claim(unsafe, KIND.queue(), 1).size());
         crash();
-        assertEquals(new Failure.Lost(new NodeId("node")), StoredFailure.read(row("a").failure().orElseThrow()));
+        assertEquals(
+                new Failure.Lost(new NodeId("node")),
+                StoredFailure.read(row("a").failure().orElseThrow()));
     }
 
     @Test
@@ -243,7 +257,9 @@ abstract class DurableStoreContract {
         try (Connection connection = database.source().getConnection()) {
             connection.setAutoCommit(false);
             for (int i = 0; i < 4; i++) {
-                assertTrue(Submissions.submit(connection, call("known", Start.NOW), store.id()).earlier().isPresent());
+                assertTrue(Submissions.submit(connection, call("known", Start.NOW), store.id())
+                        .earlier()
+                        .isPresent());
                 Submissions.submit(connection, call("t" + i, Start.NOW), store.id());
                 assertEquals(Optional.empty(), store.queries().row("t" + i));
                 if (i % 2 == 0) {
@@ -285,7 +301,8 @@ abstract class DurableStoreContract {
         store.limits().define("l", Limit.running(1));
         long seq = submit("first", Start.NOW.limitedBy("l", "k"));
         submit("second", Start.NOW.limitedBy("l", "k"));
-        report(new Report.Retried(admitAndClaim().getFirst().run(), BROKEN, ofHours(1).toMillis()));
+        report(new Report.Retried(
+                admitAndClaim().getFirst().run(), BROKEN, ofHours(1).toMillis()));
         assertEquals(List.of(), admitAndClaim());
         store.advanceClock(ofHours(1));
         Claim again = admitAndClaim().getFirst();
@@ -349,11 +366,21 @@ abstract class DurableStoreContract {
     @Test
     void aScheduleRunsOnceADayThroughBothChangesOfTheClocksAndOnceAfterDaysOff() {
         ZoneId berlin = ZoneId.of("Europe/Berlin");
-        ZoneOffsetTransition change = berlin.getRules().nextTransition(Instant.now().plus(ofDays(9)));
+        ZoneOffsetTransition change =
+                berlin.getRules().nextTransition(Instant.now().plus(ofDays(9)));
         for (int changes = 0; changes < 2; changes++) {
-            Instant begin = change.getDateTimeBefore().minusDays(2).withHour(12).atZone(berlin).toInstant();
+            Instant begin = change.getDateTimeBefore()
+                    .minusDays(2)
+                    .withHour(12)
+                    .atZone(berlin)
+                    .toInstant();
             store.advanceClock(Duration.between(store.advanceClock(Duration.ZERO), begin));
-            store.schedules().define("nightly", Cron.of("30 2 * * *", berlin), call("", Start.NOW).call(), List.of());
+            store.schedules()
+                    .define(
+                            "nightly",
+                            Cron.of("30 2 * * *", berlin),
+                            call("", Start.NOW).call(),
+                            List.of());
             List<String> times = new ArrayList<>();
             for (int hours : List.of(13, 2, 22, 1, 1, 1, 24, 72)) {
                 store.advanceClock(ofHours(hours));
@@ -362,7 +389,8 @@ abstract class DurableStoreContract {
                 });
                 for (Claim each : claim(9)) {
                     ZonedDateTime due = Instant.ofEpochMilli(each.due()).atZone(berlin);
-                    times.add(ChronoUnit.DAYS.between(change.getDateTimeBefore().toLocalDate(), due) + " " + due.toLocalTime());
+                    times.add(ChronoUnit.DAYS.between(change.getDateTimeBefore().toLocalDate(), due) + " "
+                            + due.toLocalTime());
                     succeed(each);
                 }
             }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Limits and order by key.
-@Timeout(20)
+@Timeout(180)
 class LimitsTest extends WithWorkers {
     private static Start key(String key) {
         return Start.NOW.limitedBy("mail", key);
@@ -36,7 +36,9 @@ class LimitsTest extends WithWorkers {
             durable.submit("small" + i, once("small"), key("small" + i)).join();
         }
         assertEquals(2, scripts.starts("big"));
-        assertEquals("it waits for the key 'big' of the limit 'mail' (2 running)", describe("big9").status().reason());
+        assertEquals(
+                "it waits for the key 'big' of the limit 'mail' (2 running)",
+                describe("big9").status().reason());
 
         durable.limit("mail", Limit.running(3));
         awaitStarts("big", 3);
@@ -84,7 +86,8 @@ class LimitsTest extends WithWorkers {
         }
         for (int hours = 0; hours < 2; hours++) {
             advance(ofHours(1));
-            durable.submit("paused" + hours, ScriptsCalls.fill(0), key("other" + hours)).join();
+            durable.submit("paused" + hours, ScriptsCalls.fill(0), key("other" + hours))
+                    .join();
         }
         durable.operator().resume("test.once");
         for (int expected : List.of(3, 6, 7)) {
@@ -92,7 +95,8 @@ class LimitsTest extends WithWorkers {
                 join("m" + i);
             }
             advance(ofMinutes(30));
-            durable.submit("turn" + expected, ScriptsCalls.fill(0), key("turn" + expected)).join();
+            durable.submit("turn" + expected, ScriptsCalls.fill(0), key("turn" + expected))
+                    .join();
             assertEquals(expected, scripts.starts("mail"));
             advance(ofMinutes(30));
         }

@@ -46,9 +46,15 @@ class ObservationTest extends WithWorkers {
 
         Map<String, SpanData> byName =
                 spans.getFinishedSpanItems().stream().collect(Collectors.toMap(SpanData::getName, each -> each));
-        assertEquals(request.getSpanContext().getSpanId(), byName.get("test.repeatable").getParentSpanId());
-        assertEquals(byName.get("test.repeatable").getSpanId(), byName.get("test.once").getParentSpanId());
-        assertEquals(Optional.of(byName.get("test.once").getTraceId()), describe("id").traceId());
+        assertEquals(
+                request.getSpanContext().getSpanId(),
+                byName.get("test.repeatable").getParentSpanId());
+        assertEquals(
+                byName.get("test.repeatable").getSpanId(),
+                byName.get("test.once").getParentSpanId());
+        assertEquals(
+                Optional.of(byName.get("test.once").getTraceId()),
+                describe("id").traceId());
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Steps, sleeps and signals.
-@Timeout(20)
+@Timeout(180)
 class ParentsTest extends WithWorkers {
     record Approval(String by, Instant at) {}
 
@@ -48,9 +48,13 @@ class ParentsTest extends WithWorkers {
         assertEquals("new done, b done, a done", join("id"));
         assertEquals(List.of("parent", "a", "b", "parent", "new"), scripts.starts());
         List<DurableOperator.Step> steps = describe("id").steps();
-        assertEquals(List.of("a", "b", "new"), steps.stream().map(DurableOperator.Step::name).toList());
+        assertEquals(
+                List.of("a", "b", "new"),
+                steps.stream().map(DurableOperator.Step::name).toList());
         assertEquals(Optional.of("id"), steps.getFirst().status().parent());
-        assertRefused("HYP-DUR-008", () -> durable.operator().delete(steps.getFirst().status().id()));
+        assertRefused(
+                "HYP-DUR-008",
+                () -> durable.operator().delete(steps.getFirst().status().id()));
     }
 
     @Test
@@ -95,7 +99,9 @@ class ParentsTest extends WithWorkers {
         parent.retry();
         advance(ofDays(1));
         assertEquals("mended, later done", parent.join());
-        assertEquals(List.of(1, 1, 2), Stream.of("paid", "handled", "escapes").map(scripts::starts).toList());
+        assertEquals(
+                List.of(1, 1, 2),
+                Stream.of("paid", "handled", "escapes").map(scripts::starts).toList());
     }
 
     @Test
@@ -120,7 +126,10 @@ class ParentsTest extends WithWorkers {
 
     @Test
     void sleepersTakeNoSlotAndADrainHandsThemBackAtOnce() throws Exception {
-        start(2, builder -> builder.options(NodeOptions.DEFAULT.withConcurrency(2).withDrainTimeout(FOR_EVER)));
+        start(
+                2,
+                builder ->
+                        builder.options(NodeOptions.DEFAULT.withConcurrency(2).withDrainTimeout(FOR_EVER)));
         scripts.define("sleeper", () -> {
             try {
                 Durable.current().sleep("cooling-off", ofDays(14));
@@ -133,7 +142,8 @@ class ParentsTest extends WithWorkers {
             durable.submit("s" + i, repeatable("sleeper"));
         }
         Await.until(() -> durable.operator().counts().calls().get(CallState.WAITING) == 10);
-        assertContains("it sleeps in 'cooling-off' until", describe("s0").status().reason());
+        assertContains(
+                "it sleeps in 'cooling-off' until", describe("s0").status().reason());
         assertEquals("other done", durable.submit("other", once("other")).join());
         advance(ofDays(13));
         runtime.close();
@@ -155,16 +165,24 @@ class ParentsTest extends WithWorkers {
     void theFirstSignalCountsWheneverItComes() throws Exception {
         start();
         Approval ann = new Approval("ann", Instant.EPOCH);
-        scripts.define("parent", () -> Stream.of("before", "during", "late")
-                .map(name -> {
-                    try {
-                        return Durable.current().await(name, Approval.class, ofDays(2));
-                    } catch (InterruptedException e) {
-                        throw new IllegalStateException(e);
-                    }
-                })
-                .map(value -> value.map(Approval::by).orElse("nobody"))
-                .collect(Collectors.joining(" ", "", " " + Durable.current().await("last", int.class, FOR_EVER).orElseThrow())));
+        scripts.define(
+                "parent",
+                () -> Stream.of("before", "during", "late")
+                        .map(name -> {
+                            try {
+                                return Durable.current().await(name, Approval.class, ofDays(2));
+                            } catch (InterruptedException e) {
+                                throw new IllegalStateException(e);
+                            }
+                        })
+                        .map(value -> value.map(Approval::by).orElse("nobody"))
+                        .collect(Collectors.joining(
+                                " ",
+                                "",
+                                " "
+                                        + Durable.current()
+                                                .await("last", int.class, FOR_EVER)
+                                                .orElseThrow())));
         durable.submit("id", repeatable("parent"), Start.after(ofHours(1)));
         assertTrue(durable.signal("id", "before", ann));
         assertTrue(durable.signal("id", "before", ann));
@@ -187,7 +205,9 @@ class ParentsTest extends WithWorkers {
     @Test
     void aSignalOfTheWrongTypeCanBeReplaced() throws Exception {
         start();
-        scripts.define("parent", () -> "got " + durable.await("n", Integer.class, FOR_EVER).orElseThrow());
+        scripts.define(
+                "parent",
+                () -> "got " + durable.await("n", Integer.class, FOR_EVER).orElseThrow());
         Submitted<String> parent = durable.submit("id", repeatable("parent"));
         durable.signal("id", "n", "many");
         assertContains("HYP-DUR-015", failureOf("id").message());

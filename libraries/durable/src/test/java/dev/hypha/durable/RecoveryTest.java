@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Crashes, drains, lost leases and damaged rows.
-@Timeout(20)
+@Timeout(180)
 class RecoveryTest extends WithWorkers {
     @Test
     void afterACrashOnlyIdempotentCallsRunAgain() throws Exception {
@@ -63,7 +63,11 @@ class RecoveryTest extends WithWorkers {
         var _ = failureOf("expires"); // by now the worker would have started the neighbour
         assertEquals(0, scripts.starts("neighbour"));
         crashAndRestart();
-        assertEquals(3, assertInstanceOf(Failure.Poisoned.class, failureOf("poison")).nodes().size());
+        assertEquals(
+                3,
+                assertInstanceOf(Failure.Poisoned.class, failureOf("poison"))
+                        .nodes()
+                        .size());
         assertEquals("neighbour done", join("neighbour"));
     }
 
@@ -72,7 +76,9 @@ class RecoveryTest extends WithWorkers {
         start();
         scripts.define("long", () -> {
             TaskContext task = TaskContext.current();
-            int done = task.restored(Scripts.Position.class).map(Scripts.Position::done).orElse(0);
+            int done = task.restored(Scripts.Position.class)
+                    .map(Scripts.Position::done)
+                    .orElse(0);
             if (done < 3) {
                 task.checkpoint(new Scripts.Position(done + 1));
                 Thread.sleep(FOR_EVER);

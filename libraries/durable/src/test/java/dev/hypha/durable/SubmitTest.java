@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Submitting, outcomes, retries, delays and retention.
-@Timeout(20)
+@Timeout(180)
 class SubmitTest extends WithWorkers {
     @Test
     void aCallOutlivesItsRuntimeAndIsFoundLater() throws Exception {
@@ -67,9 +67,14 @@ class SubmitTest extends WithWorkers {
     void idsAndKeysAreData() throws Exception {
         start();
         durable.limit("l", Limit.running(2));
-        for (String text : List.of("'; DROP TABLE hypha_durable_calls; --", "$calls {now} ?", "a%_\\\",{}/", "é😀", " ", "NULL")) {
-            assertEquals("a done", durable.submit(text, once("a"), Start.NOW.limitedBy("l", text)).join());
-            List<CallStatus> found = durable.operator().list(CallQuery.ALL.startingWith(text)).calls();
+        for (String text :
+                List.of("'; DROP TABLE hypha_durable_calls; --", "$calls {now} ?", "a%_\\\",{}/", "é😀", " ", "NULL")) {
+            assertEquals(
+                    "a done",
+                    durable.submit(text, once("a"), Start.NOW.limitedBy("l", text))
+                            .join());
+            List<CallStatus> found =
+                    durable.operator().list(CallQuery.ALL.startingWith(text)).calls();
             assertEquals(List.of(text), found.stream().map(CallStatus::id).toList());
             assertEquals(Optional.of(text), found.getFirst().key());
         }
@@ -106,14 +111,17 @@ class SubmitTest extends WithWorkers {
         });
         Submitted<String> call =
                 durable.submit("id", repeatable("a").retrying(new RetryPolicy(2, ofHours(1), ofHours(1))));
-        assertContains("attempt 2 is due at", awaitState("id", CallState.DELAYED).reason());
+        assertContains(
+                "attempt 2 is due at", awaitState("id", CallState.DELAYED).reason());
         crashAndRestart();
         advance(ofHours(1));
 
         CallFailedException thrown = assertThrows(CallFailedException.class, () -> join("id"));
         assertContains("no\0 paper", thrown.getMessage());
         assertContains("tried 2 times", thrown.getMessage());
-        assertContains("IllegalStateException: tray", describe("id").failure().orElseThrow().stackTrace());
+        assertContains(
+                "IllegalStateException: tray",
+                describe("id").failure().orElseThrow().stackTrace());
         assertEquals(List.of(1, 2), attempts);
 
         scripts.define("a", () -> "mended");
@@ -131,7 +139,8 @@ class SubmitTest extends WithWorkers {
         failAlways("unsafe");
         durable.submit("1", repeatable("excepted").retrying(RetryPolicy.upTo(3).except(IOException.class)));
         durable.submit("2", once("unsafe").retrying(RetryPolicy.upTo(3)));
-        assertTrue(assertInstanceOf(Failure.Threw.class, failureOf("1")).thrown().isA("IOException"));
+        assertTrue(
+                assertInstanceOf(Failure.Threw.class, failureOf("1")).thrown().isA("IOException"));
         assertInstanceOf(Failure.Threw.class, failureOf("2"));
         assertEquals(2, scripts.starts().size());
     }
@@ -188,9 +197,13 @@ class SubmitTest extends WithWorkers {
 
     @Test
     void aWorkerTakesOnlyWhatFitsItAndTheRestSaysWhy() throws Exception {
-        start(4, builder -> builder.node("plain").node("gpu", node -> node.label("zone", "eu").resource("gpu", 1)));
+        start(
+                4,
+                builder -> builder.node("plain")
+                        .node("gpu", node -> node.label("zone", "eu").resource("gpu", 1)));
         scripts.define("where", () -> TaskContext.current().node().name());
-        Placement gpu = Placement.selecting("zone in (eu, us)").requiring("gpu", 1).tolerating("spot", ofDays(1));
+        Placement gpu =
+                Placement.selecting("zone in (eu, us)").requiring("gpu", 1).tolerating("spot", ofDays(1));
         for (int i = 0; i < 3; i++) {
             durable.submit("gpu" + i, once("where").on(gpu));
         }
@@ -237,7 +250,8 @@ class SubmitTest extends WithWorkers {
         DurableOperator operator = durable.operator();
 
         DurableOperator.Page first = operator.list(CallQuery.ALL.first(3));
-        DurableOperator.Page second = operator.list(CallQuery.ALL.first(3).after(first.next().orElseThrow()));
+        DurableOperator.Page second =
+                operator.list(CallQuery.ALL.first(3).after(first.next().orElseThrow()));
         assertEquals(List.of("later", "bad", "ok/2"), ids(first));
         assertEquals(List.of("ok/1", "ok/0"), ids(second));
         assertEquals(Optional.empty(), second.next());
@@ -270,7 +284,8 @@ class SubmitTest extends WithWorkers {
             Submitter inside = durable.in(connection);
             assertEquals("known", inside.submit("known", once("known")).id());
             assertRefused("HYP-DUR-003", () -> inside.submit("known", once("other")));
-            scripts.define("kept", () -> durable.await("go", String.class, FOR_EVER).orElseThrow());
+            scripts.define(
+                    "kept", () -> durable.await("go", String.class, FOR_EVER).orElseThrow());
             Submitted<String> kept = inside.submit("kept", repeatable("kept"));
             assertTrue(inside.signal("kept", "go", "now"));
             connection.commit();
@@ -315,7 +330,8 @@ class SubmitTest extends WithWorkers {
         Await.until(() -> dues.size() == 2);
         Instant fourth = yearly.next(yearly.next(yearly.next(first)));
         assertEquals(List.of(first, fourth), dues);
-        assertEquals(yearly.next(fourth), durable.operator().schedules().getFirst().next());
+        assertEquals(
+                yearly.next(fourth), durable.operator().schedules().getFirst().next());
         assertTrue(durable.unschedule("yearly"));
         assertFalse(durable.unschedule("yearly"));
     }

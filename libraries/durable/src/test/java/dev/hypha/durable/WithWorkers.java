@@ -112,7 +112,8 @@ abstract class WithWorkers {
     }
 
     void awaitStarts(String name, int count) {
-        Await.until(() -> count + " starts of " + name + " in " + scripts.starts(), () -> scripts.starts(name) >= count);
+        Await.until(
+                () -> count + " starts of " + name + " in " + scripts.starts(), () -> scripts.starts(name) >= count);
     }
 
     DurableOperator.Details describe(String id) {

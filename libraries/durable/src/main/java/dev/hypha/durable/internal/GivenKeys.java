@@ -40,7 +40,8 @@ public final class GivenKeys implements Section {
         String text = typed(key.text()).orElse(key.defaultText());
         try {
             switch (key.kind()) {
-                case NUMBER -> values.put(key.text(), Long.valueOf(text.replace("_", "")).toString());
+                case NUMBER ->
+                    values.put(key.text(), Long.valueOf(text.replace("_", "")).toString());
                 case DURATION -> values.put(key.text(), Durations.parse(text).toString());
                 default -> typed(key.text()).ifPresent(value -> values.put(key.text(), value));
             }

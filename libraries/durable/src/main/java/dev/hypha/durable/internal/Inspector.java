@@ -191,7 +191,7 @@ final class Inspector {
     }
 
     private String whyQueued(CallRow row) {
-        if (row.place().equals("held") || row.place().equals("arrived")) {
+        if (row.place().equals("held") || row.place().equals("delayed")) {
             return whyLimited(row);
         }
         String function = row.kind().function();

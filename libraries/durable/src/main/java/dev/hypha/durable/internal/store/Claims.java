@@ -29,7 +29,7 @@ public final class Claims {
                 '' AS name
             FROM queues WHERE queue IS NOT NULL
             UNION ALL SELECT 'now', {now}, 0, ''
-            UNION ALL SELECT 'limits', (SELECT min(due) FROM $queue WHERE state = 'arrived'), 0, ''
+            UNION ALL SELECT 'limits', (SELECT min(due) FROM $queue WHERE state = 'delayed'), 0, ''
             UNION ALL SELECT 'limits', (SELECT min(due) FROM $pokes), 0, ''
             UNION ALL SELECT 'alone', seq, queue, '' FROM $queue WHERE state = 'alone' AND due <= {now}
                 AND COALESCE(owner, 0) = 0

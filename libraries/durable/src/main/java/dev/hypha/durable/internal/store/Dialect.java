@@ -25,13 +25,11 @@ abstract class Dialect {
             """;
 
     /// Needs a table with the new call. Parameters: the queue and the longest wait.
-    ///
-    /// A limited call without a delay is due at 0, so that a clock that steps back cannot reorder its key.
     static final String ENQUEUE = """
             INSERT INTO $queue (seq, queue, step, lane, state, due, expires)
             SELECT seq, ?, CASE WHEN parent IS NULL THEN 0 ELSE 1 END, lane,
-                CASE WHEN lane IS NULL THEN 'ready' ELSE 'arrived' END,
-                CASE WHEN due > submitted THEN due WHEN lane IS NULL THEN submitted ELSE 0 END, due + ?
+                CASE WHEN lane IS NULL THEN 'ready' WHEN due > submitted THEN 'delayed' ELSE 'held' END,
+                CASE WHEN due > submitted THEN due ELSE submitted END, due + ?
             """;
 
     /// Needs the condition of a [Claims.Wish]. Parameters: lease, node, repeatable.
@@ -110,6 +108,12 @@ abstract class Dialect {
 
     /// Waits until no other transaction has called this method.
     abstract void excludeOthers(Sql sql) throws SQLException;
+
+    /// Like [#excludeOthers], for a transaction whose commit need not wait for the disk. The commit of the next claim
+    /// does, and writes it too.
+    void beginAdmission(Sql sql) throws SQLException {
+        excludeOthers(sql);
+    }
 
     /// Stores a call.
     ///

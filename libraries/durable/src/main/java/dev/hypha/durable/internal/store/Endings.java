@@ -160,13 +160,14 @@ final class Endings {
             fail(row, new Failure.Cancelled(started || row.runs() > 1, false), OptionalLong.empty());
             return;
         }
+        String limited = pauseMillis.isPresent() ? "delayed" : "held";
         sql.update(
                 """
                 UPDATE $queue SET state = ?, due = COALESCE({now} + ?, due), runs = ?, crashes = ?, lost = ?,
                     owner = NULL, waiting = NULL
                 WHERE seq = ?
                 """,
-                row.lane().isPresent() ? "arrived" : lost.size() >= CRASHES_ALONE ? "alone" : "ready",
+                row.lane().isPresent() ? limited : lost.size() >= CRASHES_ALONE ? "alone" : "ready",
                 pauseMillis,
                 started ? row.runs() : row.runs() - 1,
                 lost.size(),

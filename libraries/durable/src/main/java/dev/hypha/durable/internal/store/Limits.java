@@ -15,30 +15,36 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lets limited calls become ready, key by key. Workers then claim them like any other, so a key with a long line
 /// costs the other keys nothing.
 ///
-/// Only one transaction admits at a time. It looks at the lanes that calls have arrived in, and at those that were
-/// poked: whoever frees a place inserts a row into `pokes`, and so needs no lock.
+/// Only one transaction admits at a time. It looks at the lanes that were poked: whoever adds a call or frees a place
+/// inserts a row into `pokes`, and so needs no lock.
 ///
 /// A rate counts the starts of the last period and the calls that are ready. So it also holds when ready calls pile
 /// up, and then start together.
 public final class Limits {
     private static final int BATCH = 1_000;
 
-    /// The counts must come from one snapshot, because a claim moves a call from `ready` to `starts`.
+    /// The counts must come from one snapshot, because a claim moves a call from `ready` to `starts`. The parameters
+    /// say whether the limit is ordered, and three times whether it has a rate: other limits need not pay for that.
     private static final String LANES = """
-            SELECT given.value AS lane,
-                (SELECT count(*) FROM $queue WHERE lane = given.value AND state IN ('ready', 'alone')) AS ready,
-                (SELECT count(*) FROM $queue WHERE lane = given.value AND state = 'running') AS running,
-                (SELECT seq FROM $queue WHERE lane = given.value AND holds = 1 ORDER BY seq LIMIT 1) AS holder,
+            SELECT given.value AS lane, {now} AS now,
                 (SELECT seq FROM $queue WHERE lane = given.value AND state = 'held' ORDER BY seq LIMIT 1) AS head,
-                (SELECT count(*) FROM $starts WHERE lane = given.value AND expires > {now}) AS starts,
-                (SELECT min(expires) FROM $starts WHERE lane = given.value AND expires > {now}) AS expiry,
-                {now} AS now
+                (SELECT count(*) FROM $queue WHERE lane = given.value AND state IN ('ready', 'alone', 'running'))
+                    AS admitted,
+                CASE WHEN ? = 1 THEN
+                    (SELECT seq FROM $queue WHERE lane = given.value AND holds = 1 ORDER BY seq LIMIT 1) END AS holder,
+                CASE WHEN ? = 1 THEN (SELECT count(*) FROM $queue WHERE lane = given.value
+                    AND state IN ('ready', 'alone', 'running') AND state <> 'running') END AS ready,
+                CASE WHEN ? = 1 THEN
+                    (SELECT count(*) FROM $starts WHERE lane = given.value AND expires > {now}) END AS starts,
+                CASE WHEN ? = 1 THEN
+                    (SELECT min(expires) FROM $starts WHERE lane = given.value AND expires > {now}) END AS expiry
             FROM {texts}
             """;
 
@@ -60,7 +66,7 @@ public final class Limits {
     private record Lane(
             String name,
             long ready,
-            long running,
+            long admitted,
             OptionalLong holder,
             OptionalLong head,
             long starts,
@@ -110,10 +116,10 @@ public final class Limits {
     }
 
     private static Admitted admit(Sql sql) throws SQLException {
-        sql.dialect().excludeOthers(sql);
+        sql.dialect().beginAdmission(sql);
         List<String> arrived = sql.texts("""
                 UPDATE $queue SET state = 'held' WHERE seq {among}
-                    SELECT seq FROM $queue WHERE state = 'arrived' AND due <= {now} ORDER BY due, seq LIMIT ? {lock} {end}
+                    SELECT seq FROM $queue WHERE state = 'delayed' AND due <= {now} ORDER BY due, seq LIMIT ? {lock} {end}
                 RETURNING COALESCE(lane, '')
                 """, BATCH);
         List<String> poked = sql.texts("SELECT lane FROM $pokes WHERE due <= {now} ORDER BY due LIMIT ?", BATCH);
@@ -126,21 +132,30 @@ public final class Limits {
         sql.update("DELETE FROM $pokes WHERE lane {in}", (Object) names);
         Map<String, Limit> limits = all(sql);
         Turn turn = new Turn();
-        for (Lane lane : sql.query(LANES, Limits::readLane, (Object) names)) {
-            @Nullable Limit limit = limits.get(Names.limitOf(lane.name()));
-            if (limit != null && lane.head().isPresent()) {
-                turn.decide(lane, limit);
+        for (var each :
+                Stream.of(names).collect(Collectors.groupingBy(Names::limitOf)).entrySet()) {
+            @Nullable Limit limit = limits.get(each.getKey());
+            if (limit != null) {
+                boolean rate = hasRate(limit);
+                Object lanes = each.getValue().toArray(String[]::new);
+                sql.query(LANES, Limits::readLane, limit.running() == 1, rate, rate, rate, lanes).stream()
+                        .filter(lane -> lane.head().isPresent())
+                        .forEach(lane -> turn.decide(lane, limit));
             }
         }
         Set<Long> queues = turn.apply(sql);
         return new Admitted(queues, arrived.size() == BATCH || poked.size() == BATCH, turn.nextMillis);
     }
 
+    private static boolean hasRate(Limit limit) {
+        return limit.starts() != Limit.NONE.starts();
+    }
+
     private static Lane readLane(ResultSet row) throws SQLException {
         return new Lane(
                 row.getString("lane"),
                 row.getLong("ready"),
-                row.getLong("running"),
+                row.getLong("admitted"),
                 Sql.optionalLong(row, "holder"),
                 Sql.optionalLong(row, "head"),
                 row.getLong("starts"),
@@ -159,7 +174,7 @@ public final class Limits {
         private record Share(Limit limit, int calls) {}
 
         void decide(Lane lane, Limit limit) {
-            long places = limit.running() - lane.ready() - lane.running();
+            long places = limit.running() - lane.admitted();
             long starts = hasRate(limit) ? limit.starts() - lane.ready() - lane.starts() : Long.MAX_VALUE;
             if (places <= 0) {
                 return; // the call that frees a place pokes the lane
@@ -220,10 +235,6 @@ public final class Limits {
                 sql.batch("INSERT INTO $pokes (lane, due) VALUES (?, ?)", pokes);
             }
             return queues;
-        }
-
-        private static boolean hasRate(Limit limit) {
-            return limit.starts() != Limit.NONE.starts();
         }
     }
 }

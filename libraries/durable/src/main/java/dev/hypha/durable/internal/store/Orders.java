@@ -82,7 +82,7 @@ public final class Orders {
                 INSERT INTO $queue (seq, queue, holds, step, steps, lane, state, due)
                 SELECT seq, ?, ?, CASE WHEN parent IS NULL THEN 0 ELSE 1 END,
                     COALESCE((SELECT 1 FROM $calls WHERE parent = c.seq LIMIT 1), 0), lane,
-                    CASE WHEN lane IS NULL THEN 'ready' ELSE 'arrived' END, CASE WHEN due > {now} THEN due ELSE {now} END
+                    CASE WHEN lane IS NULL THEN 'ready' ELSE 'delayed' END, CASE WHEN due > {now} THEN due ELSE {now} END
                 FROM $calls c WHERE seq = ?
                 """, kind.queue(), holds, seq);
         sql.update("UPDATE $waits SET state = 'open' WHERE seq = ? AND state = 'unreadable'", seq);

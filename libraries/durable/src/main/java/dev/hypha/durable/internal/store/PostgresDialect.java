@@ -15,8 +15,12 @@ final class PostgresDialect extends Dialect {
     /// Any number would do: "hyphadur" in ASCII.
     private static final long ADVISORY_LOCK = 0x6879706861647572L;
 
-    private static final String INSERT = "WITH added AS (" + INSERT_CALL
-            + " RETURNING seq, parent, lane, submitted, due) " + ENQUEUE + " FROM added RETURNING seq";
+    private static final String ADDED =
+            "WITH added AS (" + INSERT_CALL + " RETURNING seq, parent, lane, submitted, due) ";
+    private static final String INSERT = ADDED + ENQUEUE + " FROM added RETURNING seq";
+    private static final String INSERT_LIMITED = ADDED
+            + ", poked AS (INSERT INTO $pokes (lane, due) SELECT lane, 0 FROM added) " + ENQUEUE
+            + " FROM added RETURNING seq";
 
     private static final String SUCCEED = """
             WITH given AS (SELECT ?::bigint[] AS seqs, ?::bigint[] AS tokens, ?::bytea[] AS results),
@@ -71,12 +75,19 @@ final class PostgresDialect extends Dialect {
     }
 
     @Override
+    void beginAdmission(Sql sql) throws SQLException {
+        var _ = sql.exists(
+                "SELECT pg_advisory_xact_lock(?), set_config('synchronous_commit', 'off', true)", ADVISORY_LOCK);
+    }
+
+    @Override
     OptionalLong insert(Sql sql, NewCall call, OptionalLong parent, String storeId) throws SQLException {
         Object[] parameters = concat(
                 callParameters(call, parent, storeId),
                 call.call().kind().queue(),
                 call.timing().longestWait());
-        return Arrays.stream(sql.longs(INSERT, parameters)).findFirst();
+        return Arrays.stream(sql.longs(call.lane().isEmpty() ? INSERT : INSERT_LIMITED, parameters))
+                .findFirst();
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.UUID;
 /// Creates the tables, and brings those of an earlier version up to date. Times are milliseconds since 1970.
 final class Schema {
     /// The script at index `n` leads from version `n` to the next one. A released script never changes.
-    private static final List<String> SCRIPTS = List.of("""
+    static final List<String> SCRIPTS = List.of("""
             CREATE TABLE $meta (version integer NOT NULL, store_id text NOT NULL, clock_offset bigint NOT NULL);
             {tokens};
 
@@ -31,9 +31,11 @@ final class Schema {
                 crashes smallint NOT NULL DEFAULT 0, lost text NOT NULL DEFAULT '',
                 state text NOT NULL, lane {name}, node text, waiting text, failure text, checkpoint {bytes}) {busy};
             CREATE INDEX $queue_ready ON $queue (queue, due, seq) WHERE state = 'ready';
-            CREATE INDEX $queue_arrived ON $queue (due, seq) WHERE state = 'arrived';
+            CREATE INDEX $queue_delayed ON $queue (due, seq) WHERE state = 'delayed';
             CREATE INDEX $queue_alone ON $queue (due, seq) WHERE state = 'alone';
-            CREATE INDEX $queue_lanes ON $queue (lane, state, seq) WHERE lane IS NOT NULL;
+            CREATE INDEX $queue_held ON $queue (lane, seq) WHERE state = 'held';
+            CREATE INDEX $queue_admitted ON $queue (lane)
+                WHERE lane IS NOT NULL AND state IN ('ready', 'alone', 'running');
             CREATE INDEX $queue_holders ON $queue (lane, seq) WHERE holds = 1;
             CREATE INDEX $queue_owners ON $queue (owner) WHERE owner IS NOT NULL;
             CREATE INDEX $queue_expiring ON $queue (expires) WHERE expires IS NOT NULL AND runs = 0;

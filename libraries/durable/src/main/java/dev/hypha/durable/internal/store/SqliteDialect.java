@@ -56,6 +56,9 @@ final class SqliteDialect extends Dialect {
                 call.call().kind().queue(),
                 call.timing().longestWait(),
                 added[0]);
+        if (call.lane().isPresent()) {
+            sql.update("INSERT INTO $pokes (lane, due) VALUES (?, 0)", call.lane());
+        }
         return OptionalLong.of(added[0]);
     }
 

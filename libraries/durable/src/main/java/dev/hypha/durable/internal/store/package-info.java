@@ -7,7 +7,7 @@
 ///
 /// | state | meaning |
 /// |---|---|
-/// | `arrived` | it has a limit, and has not joined the line of its key yet |
+/// | `delayed` | it has a limit, and joins the line of its key when it is due |
 /// | `held` | it is in that line |
 /// | `ready` | a worker may claim it when it is due |
 /// | `alone` | like `ready`, but two workers have crashed with it; an `owner` is making room for it |

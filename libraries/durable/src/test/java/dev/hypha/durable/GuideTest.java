@@ -1,0 +1,119 @@
+package dev.hypha.durable;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Outcome;
+import dev.hypha.RetryPolicy;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.durable.internal.TestClock;
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The examples of `docs/durable.md` are those that run here.
+@Timeout(180)
+class GuideTest {
+    record Order(int id, String tenant) {}
+
+    record Bill(int cents) {}
+
+    record Approval(String by) {}
+
+    @TempDir
+    Path folder;
+
+    @DistributedFunction(idempotent = true)
+    static String refund(Order order) throws InterruptedException {
+        Durable durable = Durable.current();
+        Bill bill = durable.step("bill", BillingCalls.bill(order)).join();
+        durable.sleep("cooling-off", ofDays(14));
+        Optional<Approval> approval = durable.await("approval", Approval.class, ofDays(2));
+        return approval.isEmpty()
+                ? "expired"
+                : durable.step("pay", BillingCalls.payBack(bill)).join();
+    }
+
+    @Test
+    void theExamplesRun() throws Exception {
+        Path file = folder.resolve("shop.db");
+        Order order = new Order(17, "acme");
+        try (LocalRuntime runtime = LocalRuntime.start()) {
+            Durable durable = Durable.start(runtime, DurableOptions.sqlite(file));
+            Submitted<Bill> bill =
+                    durable.submit("bill/17", BillingCalls.bill(order).retrying(RetryPolicy.upTo(5)));
+            Bill now = bill.join();
+
+            // later, from any process
+            Bill later = durable.find("bill/17", Bill.class).orElseThrow().join();
+            assertEquals(now, later);
+
+            try (Connection connection = TestDatabase.sqlite(file).source().getConnection()) {
+                connection.setAutoCommit(false);
+                insert(connection, order);
+                durable.in(connection).submit("bill/" + order.id(), BillingCalls.bill(order));
+                connection.commit();
+            }
+
+            durable.submit(
+                    "remind/17", MailCalls.remind(order), Start.after(ofDays(3)).notAfter(ofHours(6)));
+            durable.schedule("nightly", Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")), BillingCalls.close());
+
+            durable.limit("mail", Limit.running(2).starts(10, ofSeconds(1)));
+            durable.submit("mail/17", MailCalls.remind(order), Start.NOW.limitedBy("mail", order.tenant()));
+
+            Submitted<String> refund = durable.submit("refund/17", GuideTestCalls.refund(order));
+            durable.signal("refund/17", "approval", new Approval("ann"));
+            Await.until(() -> refund.status().reason().contains("cooling-off"));
+            TestClock.advance(file, ofDays(14));
+            assertEquals("paid 1700", refund.join());
+
+            Submitted<Void> reminder = durable.find("remind/17", Void.class).orElseThrow();
+            assertInstanceOf(Outcome.Failed.class, reminder.outcome());
+            DurableOperator operator = durable.operator();
+            for (CallStatus call :
+                    operator.list(CallQuery.ALL.in(CallState.FAILED)).calls()) {
+                System.out.println(call.id() + ": " + call.reason());
+                operator.retry(call.id());
+            }
+            assertNull(reminder.join());
+        }
+    }
+
+    private static void insert(Connection connection, Order order) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE orders AS SELECT " + order.id() + " AS id");
+        }
+    }
+
+    @Test
+    void theGuideShowsOnlyThese() throws IOException {
+        String source = Files.readString(Path.of("src/test/java/dev/hypha/durable/GuideTest.java"))
+                .replaceAll("\\s", "");
+        List<String> examples = Pattern.compile("(?s)```java\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs/durable.md")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        assertFalse(examples.isEmpty());
+        examples.forEach(each -> assertTrue(source.contains(each.replaceAll("\\s", "")), each));
+    }
+}
