@@ -1,5 +1,6 @@
 package dev.hypha.durable;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import java.time.Duration;

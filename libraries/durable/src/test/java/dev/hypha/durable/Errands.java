@@ -39,6 +39,8 @@ public final class Errands {
     /// How far a function has come.
     public record Position(int done) {}
 
+    /// Runs a worker.
+    ///
     /// @param arguments the file of the configuration
     public static void main(String[] arguments) throws InterruptedException {
         ChildJvm.endWithParent();
@@ -46,8 +48,8 @@ public final class Errands {
                 .config(ClusterConfig.load(Path.of(arguments[0]), Map.of()))
                 .functions(new ErrandsCatalogue())
                 .authorizer(access -> Files.exists(Path.of(FOLDER, "forbid " + access.function()))
-                                || access.permission() == Permission.READ_STATE
-                                        && Files.exists(Path.of(FOLDER, "forbid state"))
+                                || (access.permission() == Permission.READ_STATE
+                                        && Files.exists(Path.of(FOLDER, "forbid state")))
                         ? Authorizer.Decision.deny("withdrawn")
                         : Authorizer.Decision.ALLOWED)
                 .closeOnShutdown();

@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredFormatTest extends WithWorkers {
     private static final Instant LONG_AFTER = Instant.parse("2060-01-01T00:00:00Z");
 
+    /// Writes the fixtures.
+    ///
     /// @param arguments the folder to write
     public static void main(String[] arguments) throws Exception {
         Path target = Files.createDirectories(Path.of(arguments[0]));
@@ -127,7 +129,7 @@ class StoredFormatTest extends WithWorkers {
         assertEquals(new Failure.Lost(new NodeId("local")), failureOf("lost"));
         assertEquals("delayed done", join("delayed"));
         assertEquals(
-                "named all options, on (!gpu) tolerating [spot:NoExecute], within PT1H, up to 3 attempts except"
+                "named all options, on (!gpu) tolerating [spot:NO_EXECUTE], within PT1H, up to 3 attempts except"
                         + " java.io.IOException, priority 3",
                 describe("delayed").options());
         assertContains("no päper", describe("dead").failure().orElseThrow().stackTrace());

@@ -17,7 +17,7 @@ public final class GivenKeys implements Section {
         this.given = given;
     }
 
-    /// @return the given keys, without the defaults
+    /// Returns the given keys, without the defaults.
     public static Map<String, String> check(Map<String, String> keys) {
         DurableLibrary library = new DurableLibrary();
         List<String> known = library.keys().stream().map(DeclaredKey::text).toList();

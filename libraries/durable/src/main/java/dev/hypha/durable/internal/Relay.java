@@ -141,7 +141,7 @@ final class Relay {
         }
     }
 
-    /// @return empty if the connection has closed
+    /// Returns empty if the connection has closed.
     private Optional<Answer> askOne(NodeId worker, String question) throws InterruptedException {
         long number = numbers.incrementAndGet();
         CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();

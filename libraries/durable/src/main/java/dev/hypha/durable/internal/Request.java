@@ -1,7 +1,6 @@
 package dev.hypha.durable.internal;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallStatus;
@@ -21,24 +20,24 @@ import java.util.Map;
 /// @param <T> the answer
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "ask")
 @JsonSubTypes({
-    @Type(value = Request.Submit.class, name = "submit"),
-    @Type(value = Request.Find.class, name = "find"),
-    @Type(value = Request.ReadEnding.class, name = "ending"),
-    @Type(value = Request.Unfinished.class, name = "unfinished"),
-    @Type(value = Request.Status.class, name = "status"),
-    @Type(value = Request.Describe.class, name = "describe"),
-    @Type(value = Request.ListCalls.class, name = "list"),
-    @Type(value = Request.Count.class, name = "count"),
-    @Type(value = Request.ListRules.class, name = "rules"),
-    @Type(value = Request.StoreId.class, name = "store"),
-    @Type(value = Request.Cancel.class, name = "cancel"),
-    @Type(value = Request.Retry.class, name = "retry"),
-    @Type(value = Request.Delete.class, name = "delete"),
-    @Type(value = Request.Signal.class, name = "signal"),
-    @Type(value = Request.Pause.class, name = "pause"),
-    @Type(value = Request.DefineLimit.class, name = "limit"),
-    @Type(value = Request.DefineSchedule.class, name = "schedule"),
-    @Type(value = Request.Unschedule.class, name = "unschedule")
+    @JsonSubTypes.Type(value = Request.Submit.class, name = "submit"),
+    @JsonSubTypes.Type(value = Request.Find.class, name = "find"),
+    @JsonSubTypes.Type(value = Request.ReadEnding.class, name = "ending"),
+    @JsonSubTypes.Type(value = Request.Unfinished.class, name = "unfinished"),
+    @JsonSubTypes.Type(value = Request.Status.class, name = "status"),
+    @JsonSubTypes.Type(value = Request.Describe.class, name = "describe"),
+    @JsonSubTypes.Type(value = Request.ListCalls.class, name = "list"),
+    @JsonSubTypes.Type(value = Request.Count.class, name = "count"),
+    @JsonSubTypes.Type(value = Request.ListRules.class, name = "rules"),
+    @JsonSubTypes.Type(value = Request.StoreId.class, name = "store"),
+    @JsonSubTypes.Type(value = Request.Cancel.class, name = "cancel"),
+    @JsonSubTypes.Type(value = Request.Retry.class, name = "retry"),
+    @JsonSubTypes.Type(value = Request.Delete.class, name = "delete"),
+    @JsonSubTypes.Type(value = Request.Signal.class, name = "signal"),
+    @JsonSubTypes.Type(value = Request.Pause.class, name = "pause"),
+    @JsonSubTypes.Type(value = Request.DefineLimit.class, name = "limit"),
+    @JsonSubTypes.Type(value = Request.DefineSchedule.class, name = "schedule"),
+    @JsonSubTypes.Type(value = Request.Unschedule.class, name = "unschedule")
 })
 sealed interface Request<T> {
     /// Carries the request out.

@@ -32,7 +32,7 @@ record Requester(DurableService service, List<Identity> askers) {
         return service.ask(request, type, askers);
     }
 
-    /// @return empty if the id of the request is unknown
+    /// Returns empty if the id of the request is unknown.
     <T> Optional<T> askIfKnown(Request<T> request, Class<T> type) {
         try {
             return Optional.of(ask(request, type));

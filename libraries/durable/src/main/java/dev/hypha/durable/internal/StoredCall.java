@@ -62,7 +62,7 @@ final class StoredCall<R> implements Submitted<R> {
         }
     }
 
-    /// @return empty if the call has not ended, or the store does not answer
+    /// Returns empty if the call has not ended, or the store does not answer.
     private Optional<Queries.Ending> look() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -71,7 +71,10 @@ final class StoredCall<R> implements Submitted<R> {
             return Optional.of(requester.ask(new Request.ReadEnding(seq, id), Queries.Ending.class))
                     .filter(Queries.Ending::ended);
         } catch (DurableException e) {
-            if (!Watches.isPassing(e)) {
+            // A durable call must not fail for a fault of the store's set-up.
+            boolean insists = e.kind() == DurableException.Kind.UNUSABLE
+                    && requester.service().currentRun().isPresent();
+            if (!insists && !Watches.isPassing(e)) {
                 throw e;
             }
             return Optional.empty();

@@ -39,7 +39,7 @@ final class Watches {
             this.seq = seq;
         }
 
-        /// @return false if the time has passed
+        /// Returns false if the time has passed.
         boolean await(long nanos) throws InterruptedException {
             boolean inTime = woken.tryAcquire(nanos, TimeUnit.NANOSECONDS);
             woken.drainPermits();

@@ -24,6 +24,8 @@ public record CallKind(long functionId, String function, int priority, String pl
         return StableHash.of(functionId + " " + function + " " + priority + " " + placement);
     }
 
+    /// Decodes the placement.
+    ///
     /// @throws IllegalArgumentException if the placement is damaged
     public Placement readPlacement() {
         return placement.isEmpty()

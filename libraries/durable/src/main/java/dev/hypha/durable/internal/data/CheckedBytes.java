@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.data;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.hypha.durable.DurableException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -39,6 +40,8 @@ public final class CheckedBytes {
         return stored.length - Integer.BYTES;
     }
 
+    /// Checks the bytes, and returns them without the checksum.
+    ///
     /// @param what names the data in the message
     /// @throws DurableException if the bytes are damaged
     public ByteBuffer content(String what) {

@@ -19,6 +19,8 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
     public static final int ARGUMENT_BYTES_MAX = 1 << 20;
     private static final int FIRST_BYTES = 128;
 
+    /// Encodes a call.
+    ///
     /// @param ancestorLanes the lanes that the ancestors of a step hold
     /// @throws DurableException if the call cannot be stored
     public static EncodedCall of(Call<?> call, List<String> ancestorLanes, ValueCodec values) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -28,10 +29,13 @@ public final class Json {
                     SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
                     SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
                     SerializationFeature.FAIL_ON_EMPTY_BEANS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private Json() {}
 
+    /// Writes a value.
+    ///
     /// @throws IllegalArgumentException if the value has no form in JSON
     public static String write(Object value) {
         try {
@@ -41,6 +45,8 @@ public final class Json {
         }
     }
 
+    /// Reads a value.
+    ///
     /// @throws IllegalArgumentException if the text is not one value of the type
     public static <T> T read(String json, Class<T> type) {
         try {

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.data;
 
+import dev.hypha.durable.DurableException;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import java.util.List;
@@ -16,6 +17,8 @@ public record Origin(String node, List<String> callers, Optional<TraceContext> t
         return callers.isEmpty() ? "[]" : Json.write(callers);
     }
 
+    /// Reads the column `callers`.
+    ///
     /// @throws DurableException if the column is damaged; the call must not run with fewer checks then
     public static List<String> readCallers(String json) {
         try {

@@ -15,6 +15,8 @@ public final class Results {
 
     private Results() {}
 
+    /// Encodes a result.
+    ///
     /// @throws DurableException if the result cannot be stored
     @SuppressWarnings("unchecked") // the function made the result
     public static CheckedBytes write(FunctionDescriptor<?, ?> function, @Nullable Object result, ValueCodec values) {
@@ -31,6 +33,8 @@ public final class Results {
         return CheckedBytes.of(written);
     }
 
+    /// Decodes a result.
+    ///
     /// @throws DurableException if the bytes are damaged, or this version of the code cannot read them
     public static <R> @Nullable R read(
             FunctionDescriptor<?, R> function, String id, CheckedBytes result, ValueCodec values) {

@@ -45,6 +45,8 @@ public record StoredOptions(
         return options.equals(EMPTY) ? EMPTY_JSON : Json.write(options);
     }
 
+    /// Reads the column `options`.
+    ///
     /// @throws IllegalArgumentException if the text is damaged
     public static StoredOptions read(String json) {
         return json.equals(EMPTY_JSON) ? EMPTY : Json.read(json, StoredOptions.class);

@@ -33,7 +33,7 @@ public final class Leases {
         return lease;
     }
 
-    /// @return false if the lease is lost
+    /// Returns false if the lease is lost.
     public boolean renew(long lease, Duration term) {
         return database.run(Database.Mode.SINGLE, true, sql -> {
             Schema.check(sql, storeId, database.name());

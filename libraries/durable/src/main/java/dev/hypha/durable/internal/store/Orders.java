@@ -19,7 +19,7 @@ public final class Orders {
         this.database = database;
     }
 
-    /// @return false if the call had succeeded or been cancelled
+    /// Returns false if the call had succeeded or been cancelled.
     public boolean cancel(long seq) {
         return database.transaction(sql -> {
             Optional<LiveRow> row = LiveRow.lock(sql, seq);
@@ -132,13 +132,13 @@ public final class Orders {
         }
     }
 
-    /// @return false if it was already paused
+    /// Returns false if it was already paused.
     public boolean pause(String function) {
         return database.single(sql -> sql.update("INSERT INTO $pauses VALUES (?) ON CONFLICT DO NOTHING", function))
                 > 0;
     }
 
-    /// @return false if it was not paused
+    /// Returns false if it was not paused.
     public boolean resume(String function) {
         return database.single(sql -> sql.update("DELETE FROM $pauses WHERE function_name = ?", function)) > 0;
     }

@@ -40,7 +40,7 @@ public final class Queries {
         return database.read(sql -> sql.first(CallRow.SELECT + "c.id = ?", CallRow::read, id));
     }
 
-    /// @return empty if the call is unknown
+    /// Returns empty if the call is unknown.
     public Optional<Ending> ending(long seq, String id) {
         return database.read(sql -> sql.first(
                 """

@@ -27,7 +27,7 @@ public final class Reports {
         this.database = database;
     }
 
-    /// @return the runs whose reports were accepted
+    /// Returns the runs whose reports were accepted.
     public Set<RunId> record(List<Report> reports) {
         Map<Long, Report.Succeeded> results = new LinkedHashMap<>();
         for (Report each : reports) {

@@ -119,7 +119,7 @@ public final class Waits {
                 .orElseThrow(() -> Errors.unknown(id));
     }
 
-    /// @return whether this is the value that counts
+    /// Returns whether this is the value that counts.
     public boolean signal(Receiver to, String name, String json) {
         return database.run(Database.Mode.TRANSACTION, true, sql -> signal(sql, to, name, json));
     }

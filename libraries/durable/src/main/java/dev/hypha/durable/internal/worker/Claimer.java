@@ -224,7 +224,7 @@ final class Claimer {
         return paused.contains(source.kind.function()) || paused.contains(DurableOperator.ALL_FUNCTIONS);
     }
 
-    /// @return empty if the queue has no calls, or this worker lacks their function
+    /// Returns empty if the queue has no calls, or this worker lacks their function.
     private Optional<Source> sourceOf(DurableStore store, long queue) {
         if (!sources.containsKey(queue)) {
             if (sources.size() == KINDS_MAX) {

@@ -180,11 +180,12 @@ final class Runs {
 
     void fireTimers(long now) {
         storeTime = now;
-        for (Timer each : timers) {
+        for (Iterator<Timer> all = timers.iterator(); all.hasNext(); ) {
+            Timer each = all.next();
             if (each.expires() > now) {
                 return;
             }
-            timers.remove(each);
+            all.remove();
             each.run().notice();
         }
     }

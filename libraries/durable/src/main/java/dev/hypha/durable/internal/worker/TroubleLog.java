@@ -28,7 +28,7 @@ final class TroubleLog {
         }
     }
 
-    /// @return whether there has been a problem
+    /// Returns whether there has been a problem.
     synchronized boolean over() {
         boolean had = logged;
         logged = false;

@@ -48,7 +48,7 @@ final class UpkeepLoop {
         return deadLetters;
     }
 
-    /// @return whether work may be left
+    /// Returns whether work may be left.
     private boolean turn() {
         DurableStore store = context.open();
         Upkeep upkeep = store.upkeep();

@@ -142,7 +142,7 @@ public final class Worker {
         }
     }
 
-    /// @return how long to wait if nothing happens
+    /// Returns how long to wait if nothing happens.
     private long turn() {
         OptionalLong lease = leases.current();
         if (lease.isEmpty() && runs.all().isEmpty()) {
