@@ -340,8 +340,7 @@ class FaultScenariosTest extends WithProcesses {
         workers.get("a").terminateAndWait();
         start("old", Map.of(), "a");
         calls.forEach(Submitted::retry);
-        WithWorkers.assertContains(
-                "no worker has the function", calls.getFirst().status().reason());
+        Await.until(() -> calls.getFirst().status().reason().contains("no worker has the function"));
         start("b");
         for (int i = 0; i < calls.size(); i++) {
             assertEquals(i, calls.get(i).join());

@@ -119,7 +119,7 @@ abstract class WithProcesses {
     /// A client that goes through the workers.
     Durable client() {
         ClusterRuntime client = clientRuntime();
-        Await.until(() -> !NodeBridge.of(client).peers().isEmpty());
+        Await.until(() -> NodeBridge.of(client).peers().size() == workers.size());
         return Durable.of(client);
     }
 

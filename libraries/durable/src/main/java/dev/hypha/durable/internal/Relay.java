@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -61,7 +60,11 @@ final class Relay {
     record Answer(String json, Optional<Refusal> refusal) {}
 
     /// A [DurableException].
-    record Refusal(DurableException.Kind kind, String code, String message) {}
+    record Refusal(DurableException.Kind kind, String code, String message) {
+        DurableException exception() {
+            return new DurableException(kind, code, message);
+        }
+    }
 
     private record Pending(NodeId worker, CompletableFuture<Optional<byte[]>> answer) {}
 
@@ -78,44 +81,45 @@ final class Relay {
         String question =
                 Json.write(new Question(askers.stream().map(Identity::uri).toList(), request));
         try {
-            @Nullable DurableException trouble = null;
-            for (int round = 0; round < ROUNDS_MAX; round++) {
-                boolean lost = false;
-                for (NodeId worker : workers()) {
-                    Optional<Answer> answer = askOne(worker, question);
-                    Optional<Refusal> refusal = answer.flatMap(Answer::refusal);
-                    if (answer.isEmpty()) {
-                        lost = true;
-                        trouble = Errors.unavailable(
-                                "node " + worker + " has not answered a request about durable calls");
-                        if (!request.repeatable()) {
-                            throw trouble;
-                        }
-                    } else if (refusal.isEmpty()) {
-                        preferred = worker;
-                        return Json.read(answer.get().json(), type);
-                    } else if (!Set.of(Errors.NO_STORE, Errors.OTHER_STORE, Errors.CLOSED)
-                            .contains(refusal.get().code())) {
-                        preferred = refusal.get().kind() == DurableException.Kind.UNAVAILABLE ? null : worker;
-                        throw new DurableException(
-                                refusal.get().kind(),
-                                refusal.get().code(),
-                                refusal.get().message());
-                    } else if (refusal.get().code().equals(Errors.CLOSED)) {
-                        trouble = Errors.unavailable("node " + worker + " is leaving");
-                    }
-                }
-                if (!lost) {
-                    break;
-                }
-            }
-            throw trouble != null
-                    ? trouble
-                    : Errors.noStore("neither this node nor a worker that it is connected to has");
+            return Json.read(askAll(question, request.repeatable()), type);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Errors.unavailable("the thread was interrupted while it waited for a worker");
         }
+    }
+
+    private String askAll(String question, boolean repeatable) throws InterruptedException {
+        DurableException trouble = Errors.noStore("neither this node nor a worker that it is connected to has");
+        boolean lost = true;
+        for (int round = 0; lost && round < ROUNDS_MAX; round++) {
+            lost = false;
+            for (NodeId worker : workers()) {
+                Optional<Answer> answer = askOne(worker, question);
+                if (answer.isEmpty()) {
+                    lost = true;
+                    trouble = Errors.unavailable("node " + worker + " has not answered a request about durable calls");
+                    if (!repeatable) {
+                        throw trouble;
+                    }
+                    continue;
+                }
+                Optional<Refusal> refusal = answer.get().refusal();
+                if (refusal.isEmpty()) {
+                    preferred = worker;
+                    return answer.get().json();
+                }
+                switch (refusal.get().code()) {
+                    case Errors.NO_STORE -> {}
+                    case Errors.CLOSED -> trouble = Errors.unavailable("node " + worker + " is leaving");
+                    case Errors.OTHER_STORE -> trouble = refusal.get().exception();
+                    default -> {
+                        preferred = refusal.get().kind() == DurableException.Kind.UNAVAILABLE ? null : worker;
+                        throw refusal.get().exception();
+                    }
+                }
+            }
+        }
+        throw trouble;
     }
 
     private List<NodeId> workers() throws InterruptedException {

@@ -23,7 +23,8 @@ final class StoreAgreement {
     private final NodeInfo self;
     private final long began = System.currentTimeMillis();
     private final Map<NodeId, Told> others = new HashMap<>();
-    private @Nullable String own;
+    private @Nullable Told own;
+    private @Nullable Told first;
     private volatile Optional<String> refusal = Optional.empty();
 
     private record Told(NodeId node, long incarnation, boolean isWorker, long began, String store) {}
@@ -44,13 +45,9 @@ final class StoreAgreement {
     }
 
     synchronized void opened(String store) {
-        own = store;
-        node.peers().forEach((id, peer) -> {
-            if (concerns(peer)) {
-                tell(id);
-            }
-        });
+        own = new Told(self.id(), 0, self.runsCalls(), began, store);
         judge();
+        node.peers().values().forEach(this::tell);
     }
 
     synchronized void connectionsChanged(NodeId id) {
@@ -60,8 +57,8 @@ final class StoreAgreement {
             others.remove(id);
             judge();
         }
-        if (peer != null && concerns(peer)) {
-            tell(id);
+        if (peer != null) {
+            tell(peer);
         }
     }
 
@@ -69,36 +66,42 @@ final class StoreAgreement {
         NodeId id = from.hello().node();
         Told told = new Told(id, from.hello().incarnation(), from.hello().runsCalls(), since, store);
         if (!told.equals(others.put(id, told))) {
-            tell(id);
             judge();
+            tell(from);
         }
     }
 
-    /// A worker tells clients too, so that they know before their first submission.
-    private boolean concerns(PeerInfo peer) {
-        return self.runsCalls() || peer.hello().runsCalls();
-    }
-
-    private void tell(NodeId id) {
-        if (own != null) {
-            boolean unusedSent = node.send(DurableLibrary.SECTION, id, Messages.of(Messages.STORE, began, own));
+    /// Workers hear of this node's store. Clients hear of the cluster's, so that they know it before their first
+    /// submission, whichever worker they have met.
+    private void tell(PeerInfo peer) {
+        @Nullable Told told = peer.hello().runsCalls() ? own : self.runsCalls() ? first : null;
+        if (told != null) {
+            byte[] message = Messages.of(Messages.STORE, told.began(), told.store());
+            boolean unusedSent = node.send(DurableLibrary.SECTION, peer.hello().node(), message);
         }
     }
 
     private void judge() {
-        if (own == null) {
+        @Nullable Told mine = own;
+        if (mine == null) {
             return;
         }
-        Told mine = new Told(self.id(), 0, self.runsCalls(), began, own);
-        Optional<String> now = Stream.concat(others.values().stream(), Stream.of(mine))
+        Told oldest = Stream.concat(others.values().stream(), Stream.of(mine))
                 .filter(Told::isWorker)
                 .min(Comparator.comparingLong(Told::began).thenComparing(Told::node))
-                .filter(first -> !first.store().equals(mine.store()))
-                .map(first -> "node " + self.id() + " has another store of durable calls than node " + first.node()
+                .orElse(mine);
+        boolean changed = first != null && !first.store().equals(oldest.store());
+        first = oldest;
+        Optional<String> now = oldest.store().equals(mine.store())
+                ? Optional.empty()
+                : Optional.of("node " + self.id() + " has another store of durable calls than node " + oldest.node()
                         + ", which began earlier, and so neither stores nor runs any");
         if (now.isPresent() && refusal.isEmpty()) {
             LOG.error("{}", Errors.otherStore(now.get()).getMessage());
         }
         refusal = now;
+        if (changed) {
+            node.peers().values().forEach(this::tell);
+        }
     }
 }
