@@ -47,6 +47,7 @@ final class LibraryCallHost implements CallHost {
         Executions executions = node.executions();
         Map<String, Long> resources = placement.rules().resources();
         if (executions.held().isHolding()
+                || node.departure().isRetired()
                 || node.refusalToStart(function, true) != null
                 || !Placer.admits(node.self(), placement.rules())
                 || !executions.hasRoom(resources)) {

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,7 +96,7 @@ class RecoveryTest extends WithWorkers {
     @Test
     void aRunThatWasTakenOverCanWriteNeitherStepsNorItsOutcome() throws Exception {
         start(1, _ -> {});
-        CountDownLatch resumed = new CountDownLatch(1);
+        Semaphore resumed = new Semaphore(0);
         CompletableFuture<Throwable> refused = new CompletableFuture<>();
         List<Long> tokens = new CopyOnWriteArrayList<>();
         scripts.define("a", () -> {
@@ -105,13 +104,7 @@ class RecoveryTest extends WithWorkers {
             if (tokens.size() > 1) {
                 return "second";
             }
-            Semaphore never = new Semaphore(0);
-            Thread.startVirtualThread(new FutureTask<>(() -> {
-                resumed.await();
-                never.release();
-                return null;
-            }));
-            never.acquireUninterruptibly();
+            resumed.acquireUninterruptibly();
             try {
                 Durable.current().step("late", once("late"));
             } catch (InterruptedException e) {
@@ -126,7 +119,7 @@ class RecoveryTest extends WithWorkers {
         start();
         assertEquals("second", join("id"));
 
-        resumed.countDown();
+        resumed.release();
         assertInstanceOf(InterruptedException.class, refused.get());
         first.close();
         assertEquals("second", join("id"));
@@ -158,7 +151,7 @@ class RecoveryTest extends WithWorkers {
         awaitStarts("finishes", 1);
         Thread closer = Thread.startVirtualThread(runtime::close);
         Await.until(() -> runtime.self().state() == NodeInfo.State.DRAINING);
-        durable.submit("next", once("next"));
+        durable.submit("next", repeatable("next"));
         gate.countDown();
         closer.join();
         assertEquals(List.of("SUCCEEDED"), database.sql("SELECT state FROM $outcomes WHERE seq = 3"));

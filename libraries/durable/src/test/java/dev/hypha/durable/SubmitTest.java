@@ -222,20 +222,31 @@ class SubmitTest extends WithWorkers {
     }
 
     @Test
-    void aWorkerClaimsNoMoreThanItCanStartAndHigherPrioritiesFirst() throws Exception {
+    void aCallIsNotClaimedWhileItsNodeIsFull() throws Exception {
         start(4, builder -> builder.options(NodeOptions.DEFAULT.withConcurrency(1)));
         CountDownLatch gate = hold("plain");
         runtime.spawn(once("plain"));
         awaitStarts("plain", 1);
-        durable.operator().pause("*");
-        durable.submit("low", once("low"));
-        durable.submit("high", once("high").priority(5));
-        durable.operator().resume("*");
-        assertEquals(CallState.QUEUED, describe("low").status().state());
+        durable.submit("id", once("a"));
+        durable.submit("expires", once("b"), Start.NOW.notAfter(ofMillis(1)));
+        var _ = failureOf("expires"); // by now the worker would have claimed the other one
+        assertEquals(0, database.count("$queue WHERE token > 0"));
         gate.countDown();
-        join("low");
-        join("high");
-        assertEquals(List.of("plain", "high", "low"), scripts.starts());
+        assertEquals("a done", join("id"));
+    }
+
+    @Test
+    void higherPrioritiesGoFirstAndEqualOnesTakeTurns() throws Exception {
+        start(0, _ -> {});
+        for (int i = 0; i < 2; i++) {
+            durable.submit("a" + i, once("a"));
+            durable.submit("high" + i, once("high").priority(5));
+        }
+        durable.submit("b", repeatable("b"));
+        start(1, _ -> {});
+        Await.until(() -> scripts.starts().size() == 5);
+        assertEquals(List.of("high", "high"), scripts.starts().subList(0, 2));
+        assertEquals("a", scripts.starts().getLast());
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Ends calls and runs within one transaction, with all that follows: keys are released, and steps are cancelled.
 final class Endings {
@@ -122,6 +124,27 @@ final class Endings {
         } else {
             requeue(row, started, row.lost(), OptionalLong.empty());
         }
+    }
+
+    /// Hands back those of some started runs that need no decision, with few statements: a worker may have thousands
+    /// of sleeping calls.
+    ///
+    /// @return their numbers
+    Set<Long> handBackRepeatable(List<LiveRow> rows) throws SQLException {
+        List<LiveRow> plain = rows.stream()
+                .filter(row -> row.isRunning() && row.repeatable() && row.cancel() == 0)
+                .toList();
+        Set<Long> seqs = plain.stream().map(LiveRow::seq).collect(Collectors.toSet());
+        if (!seqs.isEmpty()) {
+            sql.update("""
+                    UPDATE $queue SET owner = NULL, waiting = NULL,
+                        state = CASE WHEN lane IS NOT NULL THEN 'held' WHEN crashes >= ? THEN 'alone' ELSE 'ready' END
+                    WHERE seq {in}
+                    """, CRASHES_ALONE, Sql.array(seqs));
+            Object lanes = plain.stream().flatMap(row -> row.lane().stream()).toArray(String[]::new);
+            sql.update("INSERT INTO $pokes (lane, due) SELECT DISTINCT given.value, 0 FROM {texts}", lanes);
+        }
+        return seqs;
     }
 
     /// Ends a run whose worker has lost its lease.

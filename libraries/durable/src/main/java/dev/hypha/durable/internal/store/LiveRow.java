@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /// A row of `queue`, locked until the transaction ends.
 ///
@@ -16,7 +15,6 @@ record LiveRow(
         long seq,
         String state,
         long token,
-        OptionalLong owner,
         Optional<String> node,
         Optional<String> lane,
         int attempt,
@@ -31,12 +29,17 @@ record LiveRow(
     static final int CANCELLED = 1;
     static final int CANCELLED_WITH_PARENT = 2;
 
+    private static final String SELECT = """
+            SELECT seq, state, token, node, lane, attempt, runs, step, steps, holds, repeatable, waiting, cancel, lost
+            FROM $queue WHERE
+            """;
+
     static Optional<LiveRow> lock(Sql sql, long seq) throws SQLException {
-        return sql.first("""
-                SELECT seq, state, token, owner, node, lane, attempt, runs, step, steps, holds, repeatable, waiting,
-                    cancel, lost
-                FROM $queue WHERE seq = ? {lock}
-                """, LiveRow::read, seq);
+        return sql.first(SELECT + "seq = ? {lock}", LiveRow::read, seq);
+    }
+
+    static List<LiveRow> lockAll(Sql sql, long[] seqs) throws SQLException {
+        return sql.query(SELECT + "seq {in} ORDER BY seq {lock}", LiveRow::read, seqs);
     }
 
     private static LiveRow read(ResultSet row) throws SQLException {
@@ -45,7 +48,6 @@ record LiveRow(
                 row.getLong("seq"),
                 row.getString("state"),
                 row.getLong("token"),
-                Sql.optionalLong(row, "owner"),
                 Sql.optional(row, "node"),
                 Sql.optional(row, "lane"),
                 row.getInt("attempt"),
@@ -65,6 +67,10 @@ record LiveRow(
 
     boolean isDead() {
         return state.equals("dead");
+    }
+
+    RunId run() {
+        return new RunId(seq, token);
     }
 
     boolean isOf(RunId run) {

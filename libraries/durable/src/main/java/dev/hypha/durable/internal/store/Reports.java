@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Records what a worker reports of its runs. A report is ignored unless its run is the current one, so each may be
 /// repeated.
@@ -53,8 +54,13 @@ public final class Reports {
 
     private static List<RunId> recordEach(Sql sql, List<Report> reports) throws SQLException {
         Endings endings = new Endings(sql);
-        List<RunId> accepted = new ArrayList<>();
+        List<RunId> accepted = new ArrayList<>(handBackTogether(sql, endings, reports));
+        Set<RunId> done = Set.copyOf(accepted);
         for (Report report : reports) {
+            if (done.contains(report.run())) {
+                continue;
+            }
+            // Read each row only now, because the end of a parent changes those of its steps.
             Optional<LiveRow> current = LiveRow.lock(sql, report.run().seq()).filter(row -> row.isOf(report.run()));
             if (current.isPresent()) {
                 LiveRow row = current.get();
@@ -68,6 +74,26 @@ public final class Reports {
             }
         }
         return accepted;
+    }
+
+    private static List<RunId> handBackTogether(Sql sql, Endings endings, List<Report> reports) throws SQLException {
+        Set<RunId> runs = reports.stream()
+                .filter(each -> each instanceof Report.HandedBack it && it.started())
+                .map(Report::run)
+                .collect(Collectors.toSet());
+        if (runs.isEmpty()) {
+            return List.of();
+        }
+        List<LiveRow> rows = LiveRow.lockAll(
+                        sql, runs.stream().mapToLong(RunId::seq).toArray())
+                .stream()
+                .filter(row -> runs.contains(row.run()))
+                .toList();
+        Set<Long> seqs = endings.handBackRepeatable(rows);
+        return rows.stream()
+                .filter(row -> seqs.contains(row.seq()))
+                .map(LiveRow::run)
+                .toList();
     }
 
     /// Stores what runs wait for, and their checkpoints. A checkpoint that differs from the last one is progress.

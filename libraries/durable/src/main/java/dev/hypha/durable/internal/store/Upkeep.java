@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// The work that nobody orders. Every worker does it, and may do so at the same time as others. Each method reads
 /// first, so that an idle store is not written.
@@ -53,7 +54,14 @@ public final class Upkeep {
 
     private static int recover(Sql sql, long owner) throws SQLException {
         long[] seqs = sql.longs("SELECT seq FROM $queue WHERE owner = ? LIMIT ? {skip}", owner, BATCH);
+        Set<Long> waited = new Endings(sql)
+                .handBackRepeatable(LiveRow.lockAll(sql, seqs).stream()
+                        .filter(LiveRow::waiting)
+                        .toList());
         for (long seq : seqs) {
+            if (waited.contains(seq)) {
+                continue;
+            }
             Optional<LiveRow> row = LiveRow.lock(sql, seq); // a step may have ended with its parent
             if (row.isPresent() && row.get().isRunning()) {
                 new Endings(sql).crashed(row.get());

@@ -308,10 +308,10 @@ public final class Run implements StoredRun {
         }
     }
 
-    /// What the store does not know yet.
+    /// What the store does not know yet. What a stopped run waits for does not matter any more.
     synchronized Optional<Reports.Note> note() {
         Optional<String> wait = waits.stream().findFirst();
-        return wait.equals(notedWait) && newCheckpoint.isEmpty()
+        return (over || stop != Stop.NONE || wait.equals(notedWait)) && newCheckpoint.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Reports.Note(runId(), wait, newCheckpoint));
     }

@@ -38,6 +38,7 @@ final class Runs {
     private volatile long storeTime;
     private volatile boolean collecting;
     private volatile boolean retired;
+    private volatile boolean stopped;
 
     /// A run whose report is not recorded yet.
     record Ended(Run run, Report report) {}
@@ -131,7 +132,14 @@ final class Runs {
     // ---- reports and notes
 
     void ended(Run run, Report report) {
-        ended.add(new Ended(run, report));
+        if (!stopped) {
+            ended.add(new Ended(run, report));
+        }
+    }
+
+    /// Takes no more reports. A node that is killed cancels its calls, which is not their outcome.
+    void stop() {
+        stopped = true;
     }
 
     /// Gives the other runs a moment to end too, so that short calls share their commits.

@@ -293,6 +293,7 @@ public final class Worker {
     /// Ends all threads without another write.
     public void stop() {
         stopped = true;
+        runs.stop();
         leases.stop();
         upkeep.stop();
         alarm.ring();
