@@ -156,8 +156,8 @@ final class Claimer {
                 result = Result.NO_ROOM;
             } else if (claimFrom(store, lease, source, wanted) < wanted) {
                 due.remove(source.queue);
-            } else if (wanted < free) {
-                return Result.MORE; // before a queue of a lower priority takes the slots
+            } else { // the next turn chooses again, before a queue of a lower priority takes a slot
+                return wanted < free ? Result.MORE : Result.DONE;
             }
         }
         return result;

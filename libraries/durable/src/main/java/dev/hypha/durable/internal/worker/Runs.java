@@ -88,8 +88,12 @@ final class Runs {
 
     // ---- slots
 
+    /// A run that has ended counts until it is recorded, because a crash would still lose it.
     int takeFreeSlots() {
-        return slots.hasQueuedThreads() ? 0 : slots.drainPermits();
+        int drained = slots.hasQueuedThreads() ? 0 : slots.drainPermits();
+        int unrecorded = Math.min(drained, ended.size());
+        slots.release(unrecorded);
+        return drained - unrecorded;
     }
 
     boolean hasFreeSlot() {
