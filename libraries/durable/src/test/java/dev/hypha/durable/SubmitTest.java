@@ -269,6 +269,10 @@ class SubmitTest extends WithWorkers {
         assertEquals(List.of("bad"), ids(operator.list(CallQuery.ALL.in(CallState.FAILED))));
         assertEquals(List.of("later"), ids(operator.list(CallQuery.ALL.in(CallState.DELAYED, CallState.QUEUED))));
         assertEquals(List.of("bad"), ids(operator.list(CallQuery.ALL.ofFunction("test.repeatable"))));
+        assertEquals(
+                List.of("later", "ok/2"),
+                ids(operator.list(
+                        CallQuery.ALL.in(CallState.DELAYED, CallState.SUCCEEDED).first(2))));
         assertEquals("up to 2 attempts", describe("later").options());
 
         DurableOperator.Counts counts = operator.counts();

@@ -11,8 +11,11 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Reads calls for those who wait for them, and for operators.
@@ -67,33 +70,35 @@ public final class Queries {
     ///
     /// @param before only calls with a smaller number
     public List<CallRow> list(CallQuery query, long before, int most) {
-        Set<CallState> wanted = query.states().isEmpty() ? EnumSet.allOf(CallState.class) : query.states();
-        Object states = wanted.stream().map(CallState::name).toArray(String[]::new);
+        Set<CallState> wanted = query.states();
         String function = query.function().orElse("");
         Object[] filter = {function, function, query.idPrefix(), query.idPrefix(), before, most};
+        Object[] withStates = Dialect.concat(
+                new Object[] {wanted.stream().map(CallState::name).toArray(String[]::new)}, filter);
         String matches = "(? = '' OR c.function_name = ?) AND substr(c.id, 1, length(?)) = ?";
         String page = " AND seq < ? ORDER BY seq DESC LIMIT ?";
+        // The subquery runs only for rows that have the state.
+        UnaryOperator<String> ofCall =
+                row -> " AND (SELECT 1 FROM $calls c WHERE c.seq = " + row + ".seq AND " + matches + ") = 1" + page;
+        Sql.Row<Long> seq = row -> row.getLong(1);
         return database.read(sql -> {
-            long[] seqs;
-            if (wanted.equals(Set.of(CallState.FAILED))) {
-                seqs = sql.longs(
-                        "SELECT seq FROM " + DEAD_LETTERS + " AND (SELECT 1 FROM $calls c WHERE c.seq = o.seq AND "
-                                + matches + ") = 1" + page,
-                        filter);
-            } else if (wanted.stream().noneMatch(CallState::hasEnded)) {
-                seqs = sql.longs(
-                        "SELECT seq FROM $queue q WHERE step = 0 AND state <> 'dead' AND " + CallRow.LIVE_STATE
-                                + " {in} AND (SELECT 1 FROM $calls c WHERE c.seq = q.seq AND " + matches + ") = 1"
-                                + page,
-                        Dialect.concat(new Object[] {states}, filter));
-            } else {
-                seqs = sql.longs(
-                        "SELECT seq FROM $calls c WHERE parent IS NULL AND COALESCE("
-                                + "(SELECT state FROM $outcomes WHERE seq = c.seq), (SELECT " + CallRow.LIVE_STATE
-                                + " FROM $queue q WHERE q.seq = c.seq), 'FAILED') {in} AND " + matches + page,
-                        Dialect.concat(new Object[] {states}, filter));
+            NavigableSet<Long> seqs = new TreeSet<>();
+            if (wanted.isEmpty()) {
+                seqs.addAll(
+                        sql.query("SELECT seq FROM $calls c WHERE parent IS NULL AND " + matches + page, seq, filter));
             }
-            return sql.query(CallRow.SELECT + "c.seq {in} ORDER BY c.seq DESC", CallRow::read, seqs);
+            if (wanted.stream().anyMatch(state -> !state.hasEnded())) {
+                String live = "SELECT seq FROM $queue q WHERE step = 0 AND state <> 'dead' AND " + CallRow.LIVE_STATE;
+                seqs.addAll(sql.query(live + " {in}" + ofCall.apply("q"), seq, withStates));
+            }
+            if (wanted.contains(CallState.SUCCEEDED) || wanted.contains(CallState.CANCELLED)) {
+                String ended = "SELECT seq FROM $outcomes o WHERE step = 0 AND state {in}";
+                seqs.addAll(sql.query(ended + ofCall.apply("o"), seq, withStates));
+            } else if (wanted.contains(CallState.FAILED)) {
+                seqs.addAll(sql.query("SELECT seq FROM " + DEAD_LETTERS + ofCall.apply("o"), seq, filter));
+            }
+            long[] newest = Sql.array(seqs.reversed().stream().limit(most).toList());
+            return sql.query(CallRow.SELECT + "c.seq {in} ORDER BY c.seq DESC", CallRow::read, newest);
         });
     }
 
