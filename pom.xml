@@ -60,6 +60,7 @@
     <module>libraries/graph-console</module>
     <module>libraries/rollout</module>
     <module>libraries/rollout-console</module>
+    <module>libraries/durable-console</module>
     <module>libraries/stream</module>
     <module>libraries/stream-rocksdb</module>
     <module>libraries/stream-console</module>
@@ -88,7 +89,7 @@
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
-         clear this. The last option prefers the serial collector, unless the user chooses another. -->
+         clear this. The third option prefers the serial collector, unless the user chooses another. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jit>
 
@@ -490,6 +491,10 @@
               <group>
                 <title>Coordination</title>
                 <packages>dev.hypha.coordination:dev.hypha.coordination.ratis</packages>
+              </group>
+              <group>
+                <title>Durable calls</title>
+                <packages>dev.hypha.durable</packages>
               </group>
               <group>
                 <title>Rollouts</title>

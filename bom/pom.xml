@@ -208,6 +208,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>durable-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>rollout</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -149,6 +149,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>durable-console</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>stream</artifactId>
       <version>${project.version}</version>
     </dependency>

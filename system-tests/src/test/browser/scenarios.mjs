@@ -70,6 +70,28 @@ const scenarios = {
     await see("2 rolled back, 1 skipped");
   },
 
+  async durable() {
+    await page.goto(address.href);
+    await link("1 durable call failed").click();
+    await link("refund/13").waitFor();
+    await inspect(page, "durable-failed");
+    await link("refund/13").click();
+    await see("the invoice of order 13 is missing");
+    await inspect(page, "durable-call");
+    const retried = page.waitForResponse(/durable\/retry/);
+    await press("Run again");
+    assert.ok((await retried).ok());
+    await press("Cancel");
+    await page.getByRole("heading", { name: "refund/13 cancelled" }).waitFor();
+    await press("Delete");
+    await link("refund/12").click();
+    await page.getByLabel("Value of approved").fill("true");
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "durable-phone");
+    await press("Send");
+    await page.getByRole("heading", { name: "refund/12 succeeded" }).waitFor();
+  },
+
   async stream(job) {
     await page.goto(address.href);
     await open("Jobs");
@@ -162,7 +184,7 @@ const scenarios = {
     }
     await press("Menu");
     await page.getByRole("navigation").waitFor();
-    assert.deepEqual(await screensOf("Work"), ["Tasks", "Jobs", "Plans"]);
+    assert.deepEqual(await screensOf("Work"), ["Tasks", "Jobs", "Plans", "Durable calls"]);
     assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Dev cluster", "Coordination"]);
     assert.equal(await page.getByRole("group", { name: "Data" }).count(), 0, "an empty group is not shown");
     await inspect(page, "menu");

@@ -15,7 +15,7 @@ final class DevCluster {
 
     private final Workers workers = Workers.of(DevNode.class, NAME);
 
-    /// Created by the first checkpoint of a job.
+    /// Created by the workers.
     private final Path folder = Path.of(System.getProperty("java.io.tmpdir"), "hypha-dev-" + UUID.randomUUID());
 
     private DevCluster() {}

@@ -28,6 +28,7 @@ final class DevNode {
         Thread.ofPlatform().daemon().name("parent").start(() -> endWithInput(folder));
         Map<String, String> settings =
                 new HashMap<>(Map.of("HYPHA_COORDINATION_ALGORITHM", "single", "HYPHA_COORDINATION_MEMBERS", FIRST));
+        settings.put("HYPHA_DURABLE_PATH", folder.resolve("durable.db").toString());
         if (options.contains(FIRST)) {
             settings.putAll(Map.of(
                     "HYPHA_CHECKPOINT_STORE",

@@ -7,7 +7,7 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamSpec;
 import java.nio.file.Path;
 
-/// Spawns a few calls of the [Shop] each second, and runs a slow stream.
+/// Spawns a few calls of the [Shop] each second, requests a refund, and runs a slow stream.
 final class ShopLoad {
     private static final int SHELVES = 20;
     private static final int ORDERS_PER_INVENTORY = 40;
@@ -43,6 +43,7 @@ final class ShopLoad {
     /// Runs until the thread is interrupted.
     static void run(DistributedRuntime runtime, Path folder) throws InterruptedException {
         Thread.startVirtualThread(() -> startStream(runtime, folder));
+        runtime.spawn(RefundsCalls.request(1).retrying(RetryPolicy.upTo(3)));
         for (int order = 1; ; order++) {
             runtime.spawn(Shop.forOrder(order, ShopCalls.checkout(order)));
             if (order % ORDERS_PER_INVENTORY == 2) {

@@ -108,6 +108,19 @@ class BrowserTest {
 
     @Test
     @Order(3)
+    void aDurableCallIsExplainedRunAgainAndSignalled() throws Exception {
+        for (int order : List.of(12, 13)) {
+            curl.post(
+                    "/tasks",
+                    "-d",
+                    "{\"function\": \"dev.hypha.samples.dev.Refunds.request\", \"arguments\": {\"order\": " + order
+                            + "}}");
+        }
+        run("durable");
+    }
+
+    @Test
+    @Order(3)
     void planIsCheckedFailsAndIsRolledBack() throws Exception {
         run("plan");
     }

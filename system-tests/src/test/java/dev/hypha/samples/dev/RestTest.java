@@ -92,6 +92,7 @@ class RestTest {
         assertEquals(0, curl.get("/locks?name=shop").get("total").asInt());
         registers();
         plans();
+        durableCalls();
         forcedRelease();
         nodes();
 
@@ -333,6 +334,44 @@ class RestTest {
         curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
         curl.post(plan + "/forget");
         curl.expect(404, "GET", plan);
+    }
+
+    private static void durableCalls() throws Exception {
+        for (int order : List.of(12, 13)) {
+            curl.post(
+                    "/tasks",
+                    "-d",
+                    "{\"function\": \"dev.hypha.samples.dev.Refunds.request\", \"arguments\": {\"order\": " + order
+                            + "}}");
+        }
+        String failed = "{\"id\": \"refund/13\"}";
+        curl.await(
+                "/durable/calls?state=failed&prefix=refund/",
+                it -> it.at("/calls/0/id").asText().equals("refund/13"));
+        curl.await("/overview", it -> it.toString().contains("1 durable call failed"));
+        assertTrue(curl.get("/durable/call?id=refund%2F13")
+                .at("/failure/message")
+                .asText()
+                .contains("invoice"));
+        curl.expect(404, "GET", "/durable/call?id=refund/14");
+        curl.post("/durable/pause", "-d", "{\"function\": \"*\"}");
+        curl.post("/durable/retry", "-d", failed);
+        assertEquals("[\"*\"]", curl.get("/durable").get("paused").toString());
+        curl.expect(409, "POST", "/durable/delete", "-d", failed);
+        assertTrue(curl.post("/durable/cancel", "-d", failed).get("changed").asBoolean());
+        curl.post("/durable/resume", "-d", "{\"function\": \"*\"}");
+        curl.await(
+                "/durable/call?id=refund/13",
+                it -> it.at("/status/state").asText().equals("cancelled"));
+        curl.post("/durable/delete", "-d", failed);
+
+        curl.await("/durable/calls?prefix=refund/12", it -> it.get("calls").size() == 1);
+        String signal = "{\"id\": \"refund/12\", \"name\": \"approved\", \"json\": \"true\"}";
+        curl.expect(400, "POST", "/durable/signal", "-d", signal.replace("true", "yes"));
+        assertTrue(curl.post("/durable/signal", "-d", signal).get("changed").asBoolean());
+        curl.await(
+                "/durable/call?id=refund/12",
+                it -> it.at("/status/state").asText().equals("succeeded"));
     }
 
     private static void nodes() throws Exception {

@@ -1,0 +1,116 @@
+package dev.hypha.durable.console;
+
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.console.spi.ConsolePart;
+import dev.hypha.console.spi.Finding;
+import dev.hypha.console.spi.Page;
+import dev.hypha.console.spi.Route;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.Durable;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOperator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Adds durable calls to every console that has this artifact.
+public final class DurableConsole implements ConsolePart.Provider {
+    /// For [java.util.ServiceLoader].
+    public DurableConsole() {}
+
+    @Override
+    public ConsolePart open(ClusterRuntime runtime, ConsolePart.Events events) {
+        DurableOperator operator = Durable.of(runtime).operator();
+        return new Part(operator, new DurableRoutes(operator, events).routes());
+    }
+
+    private static final class Part implements ConsolePart {
+        private static final Duration PERIOD = Duration.ofSeconds(3);
+        private static final Duration PERIOD_WITHOUT_STORE = Duration.ofSeconds(30);
+        private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
+        private final List<Route> routes;
+        private final Thread watcher;
+        private volatile List<Finding> findings = List.of();
+
+        Part(DurableOperator operator, List<Route> routes) {
+            this.routes = routes;
+            this.watcher = Thread.ofVirtual().name("console-durable").start(() -> watch(operator));
+        }
+
+        private void watch(DurableOperator operator) {
+            boolean hadStore = false;
+            try {
+                for (Duration pause = PERIOD; ; pause = hadStore ? PERIOD : PERIOD_WITHOUT_STORE) {
+                    Thread.sleep(pause);
+                    try {
+                        findings = findingsOf(operator.counts(), operator.paused());
+                        hadStore = true;
+                    } catch (DurableException e) {
+                        // Workers that are down or deny the request say nothing about a store.
+                        findings = hadStore
+                                        || (e.kind() == DurableException.Kind.UNUSABLE
+                                                && !DurableRoutes.meansNoStore(e))
+                                ? List.of(new Finding(
+                                        Finding.Severity.FAILING,
+                                        "The store of durable calls cannot be used",
+                                        String.valueOf(e.getMessage()),
+                                        "durable"))
+                                : List.of();
+                    }
+                }
+            } catch (InterruptedException e) {
+                // the console closes
+            }
+        }
+
+        private static List<Finding> findingsOf(DurableOperator.Counts counts, List<String> paused) {
+            List<Finding> found = new ArrayList<>();
+            long failed = counts.calls().getOrDefault(CallState.FAILED, 0L);
+            if (failed > 0) {
+                found.add(new Finding(
+                        Finding.Severity.FAILING,
+                        Finding.text(failed, "durable call") + " failed",
+                        "A failed call stays until it is run again, cancelled or deleted.",
+                        "durable?state=failed"));
+            }
+            if (!paused.isEmpty()) {
+                found.add(new Finding(
+                        Finding.Severity.UNUSUAL,
+                        "Durable calls are paused",
+                        "No worker starts "
+                                + (paused.contains(DurableOperator.ALL_FUNCTIONS) ? "any" : String.join(", ", paused))
+                                + ".",
+                        "durable"));
+            } else if (counts.oldestDue().compareTo(LONG_WAIT) > 0) {
+                found.add(new Finding(
+                        Finding.Severity.UNUSUAL,
+                        "Durable calls wait for a worker",
+                        "The oldest has been due for " + Finding.text(counts.oldestDue()) + ".",
+                        "durable?state=queued"));
+            }
+            return found;
+        }
+
+        @Override
+        public List<Route> routes() {
+            return routes;
+        }
+
+        @Override
+        public Optional<Page> page() {
+            return Optional.of(Page.of("durable", "Durable calls", DurableConsole.class));
+        }
+
+        @Override
+        public List<Finding> findings() {
+            return findings;
+        }
+
+        @Override
+        public void close() {
+            watcher.interrupt();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+import { html, useApi, post, go, withQuery, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
+
+const STATES = ["delayed", "queued", "running", "waiting", "succeeded", "failed", "cancelled"];
+const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn" };
+
+const State = ({ of }) => html`<${Badge} state=${of} tone=${TONES[of] ?? "plain"} />`;
+const Link = ({ id, children }) => html`<a href="#/${withQuery("durable", { id })}">${children ?? id}</a>`;
+
+export default function Durable({ query }) {
+  return query.id ? html`<${Call} key=${query.id} id=${query.id} />` : html`<${Store} query=${query} />`;
+}
+
+function Store({ query }) {
+  const store = useApi("durable");
+  return html`
+    <h1>Durable calls</h1>
+    <${Loaded} from=${store}>${({ configured, calls, oldestDueSeconds, workers, paused, schedules, limits }) => !configured
+      ? html`<section><${Empty} title="No worker has a store">Set <code>durable.path</code> or <code>durable.url</code> on the workers.<//></section>`
+      : html`
+        <section>
+          <${Facts} of=${{
+            ...Object.fromEntries(STATES.map((state) => [state[0].toUpperCase() + state.slice(1), html`<a href="#/durable?state=${state}">${count(calls[state])}</a>`])),
+            "Oldest due call": oldestDueSeconds > 0 ? duration(oldestDueSeconds) : null,
+            Workers: workers.join(", ") || "none",
+          }} />
+          <div class="row">
+            ${paused.map((name) => html`<${Action} key=${name} run=${() => post("durable/resume", { function: name })}>
+              Resume ${name === "*" ? "all" : short(name)}<//>`)}
+            ${!paused.includes("*") && html`<${Action} danger confirm="Start no more durable calls on any worker?"
+              run=${() => post("durable/pause", { function: "*" })}>Pause all<//>`}
+          </div>
+        </section>
+        <${Calls} query=${query} />
+        ${schedules.length > 0 && html`<section>
+          <h2>Schedules</h2>
+          <${Table} label="Schedules" rows=${schedules} id=${(it) => it.name} columns=${["Schedule", "Times", "Function", "Next", "Last run"]}
+            cells=${(it) => [it.name, `${it.expression} (${it.zone})`, short(it.function), date(it.next), it.lastId && html`<${Link} id=${it.lastId} />`]} />
+        </section>`}
+        ${limits.length > 0 && html`<section>
+          <h2>Limits</h2>
+          <${Table} label="Limits" rows=${limits} id=${(it) => it.name} columns=${["Limit", "For each key"]} cells=${(it) => [it.name, it.text]} />
+        </section>`}`}
+    <//>`;
+}
+
+function Calls({ query: { state, prefix, after } }) {
+  const page = useApi("durable/calls", { state, prefix, after });
+  return html`<section>
+    <h2>Calls</h2>
+    <${Form} key=${`${state} ${prefix}`} button="Show" send=${async (filter) => go(withQuery("durable", filter))}>
+      <div class="row">
+        <label>State
+          <select name="state"><option value="">any</option>${STATES.map((it) => html`<option selected=${it === state}>${it}</option>`)}</select>
+        </label>
+        <label>Id begins with <input name="prefix" defaultValue=${prefix} /></label>
+      </div>
+    <//>
+    <${Loaded} from=${page}>${({ calls, next }) => html`
+      ${calls.length === 0 && (state || prefix
+        ? html`<${Empty} title="No call fits"><a href="#/durable">Show all</a>.<//>`
+        : html`<${Empty} title="No durable calls yet">A program stores them with <code>Durable.submit</code>.<//>`)}
+      <${Table} label="Calls" rows=${calls} id=${(call) => call.id} columns=${["Call", "Function", "State", "Submitted"]}
+        cells=${(call) => [html`<${Link} id=${call.id} />`, short(call.function), html`<${State} of=${call.state} /><div>${call.reason}</div>`, date(call.submitted)]} />
+      ${next && html`<p><a href="#/${withQuery("durable", { state, prefix, after: next })}">Older calls</a></p>`}`}
+    <//>
+  </section>`;
+}
+
+function Call({ id }) {
+  const details = useApi("durable/call", { id });
+  return html`
+    <h1>${id} ${details.data && html`<${State} of=${details.data.status.state} />`}</h1>
+    <${Loaded} from=${details}>${({ status, options, callers, traceId, failure, crashes, steps, stepCount, waits }) => html`
+      <section>
+        ${status.reason && status.reason !== `${failure?.code} ${failure?.message}` && html`<p class="lead">${status.reason}</p>`}
+        <${Facts} of=${{
+          Function: status.function,
+          "Step of": status.parent && html`<${Link} id=${status.parent} />`,
+          Attempt: status.attempt,
+          "Lost workers": crashes || null,
+          Node: status.node,
+          Limit: status.limit && `${status.limit} for ${status.key}`,
+          Submitted: date(status.submitted),
+          Due: date(status.due),
+          Ended: status.ended && date(status.ended),
+          Options: options || null,
+          Callers: callers.join(", ") || null,
+          Trace: traceId,
+        }} />
+        <${Buttons} id=${id} state=${status.state} />
+      </section>
+      ${failure && html`<section>
+        <h2>${status.state === "failed" ? "Failure" : "Last failure"}</h2>
+        <p>${failure.code} ${failure.message}</p>
+        ${failure.stackTrace && html`<pre tabindex="0">${failure.stackTrace}</pre>`}
+      </section>`}
+      ${steps.length > 0 && html`<section>
+        <h2>Steps</h2>
+        <${Table} label="Steps" rows=${steps} id=${(step) => step.name} columns=${["Step", "Function", "State"]}
+          cells=${({ name, status: it }) => [html`<${Link} id=${it.id}>${name}<//>`, short(it.function), html`<${State} of=${it.state} /><div>${it.reason}</div>`]} />
+        ${stepCount > steps.length && html`<p class="muted">and ${count(stepCount - steps.length)} earlier ones</p>`}
+      </section>`}
+      ${waits.length > 0 && html`<section>
+        <h2>Sleeps and signals</h2>
+        <${Table} label="Sleeps and signals" rows=${waits} id=${(wait) => wait.name} columns=${["Name", "Kind", "Until", "State"]}
+          cells=${(it) => [it.name, it.signal ? "signal" : "sleep", it.until && date(it.until), it.received ? "received" : it.over ? "over" : "waiting"]} />
+        ${waits.filter((it) => it.signal && !it.received && !it.over).map(({ name }) => html`<${Signal} key=${name} id=${id} name=${name} />`)}
+      </section>`}`}
+    <//>`;
+}
+
+function Signal({ id, name }) {
+  return html`<${Form} button="Send" send=${({ json }) => post("durable/signal", { id, name, json })}>
+    <label>Value of ${name}, in JSON <input name="json" required /></label>
+  <//>`;
+}
+
+function Buttons({ id, state }) {
+  const hasEnded = ["succeeded", "failed", "cancelled"].includes(state);
+  return html`<div class="row">
+    ${hasEnded && state !== "succeeded" && html`<${Action} run=${() => post("durable/retry", { id })}>Run again<//>`}
+    ${(!hasEnded || state === "failed") && html`<${Action} danger confirm="Cancel this call and its steps?" run=${() => post("durable/cancel", { id })}>Cancel<//>`}
+    ${hasEnded && html`<${Action} danger confirm="Delete this call? Its id can then run again."
+      run=${async () => { await post("durable/delete", { id }); go("durable"); }}>Delete<//>`}
+  </div>`;
+}
