@@ -491,3 +491,51 @@ tests:
             exp_annotations:
               summary: "A rollback has stopped half way on node a"
               description: "'hypha plan status' says what was restored."
+
+  - name: HyphaDurableCallsWait fires for a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_durable_oldest_due_seconds{job="a"}'
+        values: "400x20"
+      - series: 'hypha_durable_oldest_due_seconds{job="b"}'
+        values: "5x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaDurableCallsWait
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: "Durable calls wait for a worker"
+              description: "'hypha durable ls --state queued' says why."
+
+  - name: HyphaDurableCallsFailed fires for a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_durable_dead_letters{job="a"}'
+        values: "2x20"
+      - series: 'hypha_durable_dead_letters{job="b"}'
+        values: "0x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaDurableCallsFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: "Durable calls have failed"
+              description: "They stay until they are retried. See 'hypha durable ls --state failed'."
+
+  - name: HyphaDurableStoreDown fires for a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_durable_store_up{hypha_node_name="a"}'
+        values: "0x20"
+      - series: 'hypha_durable_store_up{hypha_node_name="b"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaDurableStoreDown
+        exp_alerts:
+          - exp_labels: {severity: critical, hypha_node_name: a}
+            exp_annotations:
+              summary: "Node a cannot use the store of durable calls"
+              description: "Its log has the cause. Calls continue when the store is back."

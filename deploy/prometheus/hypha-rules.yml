@@ -323,3 +323,32 @@ groups:
         annotations:
           summary: "A rollback has stopped half way on node {{ $labels.hypha_node_name }}"
           description: "'hypha plan status' says what was restored."
+
+  - name: hypha-durable
+    rules:
+      - alert: HyphaDurableCallsWait
+        expr: max by (job) (hypha_durable_oldest_due_seconds) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Durable calls wait for a worker"
+          description: "'hypha durable ls --state queued' says why."
+
+      - alert: HyphaDurableCallsFailed
+        expr: max by (job) (hypha_durable_dead_letters) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Durable calls have failed"
+          description: "They stay until they are retried. See 'hypha durable ls --state failed'."
+
+      - alert: HyphaDurableStoreDown
+        expr: hypha_durable_store_up == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} cannot use the store of durable calls"
+          description: "Its log has the cause. Calls continue when the store is back."

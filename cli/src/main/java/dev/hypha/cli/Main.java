@@ -4,6 +4,7 @@ import dev.hypha.cli.internal.ca.CaGroup;
 import dev.hypha.cli.internal.cert.CertGroup;
 import dev.hypha.cli.internal.console.ConsoleGroup;
 import dev.hypha.cli.internal.coordination.CoordinationGroup;
+import dev.hypha.cli.internal.durable.DurableGroup;
 import dev.hypha.cli.internal.job.JobGroup;
 import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
@@ -27,6 +28,7 @@ public final class Main {
             new CaGroup(),
             new CertGroup(),
             new PolicyGroup(),
+            new DurableGroup(),
             new JobGroup(),
             new PlanGroup(),
             new CoordinationGroup());

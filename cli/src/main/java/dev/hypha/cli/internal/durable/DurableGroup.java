@@ -1,0 +1,45 @@
+package dev.hypha.cli.internal.durable;
+
+import dev.hypha.cli.internal.support.CommandGroup;
+import dev.hypha.cli.internal.support.CommandTree;
+import dev.hypha.cli.internal.support.Help;
+import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.durable.DurableException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/// The commands of `hypha durable`.
+public final class DurableGroup implements CommandGroup {
+    @Override
+    public void addTo(CommandTree commands, Surroundings surroundings) {
+        commands.add("durable", words -> durable(surroundings, words));
+    }
+
+    @Override
+    public Optional<String> refusal(Exception failure) {
+        return failure instanceof DurableException ? Optional.ofNullable(failure.getMessage()) : Optional.empty();
+    }
+
+    private static CommandLine durable(Surroundings surroundings, List<String> words) {
+        return new CommandTree(words)
+                .add("status", _ -> new DurableViews.Status(surroundings))
+                .add("ls", _ -> new DurableViews.Listing(surroundings))
+                .alias("list", "ls")
+                .add("describe", _ -> new DurableViews.Describe(surroundings))
+                .add("retry", _ -> new DurableOrders.RetryFailed(surroundings))
+                .add("cancel", _ -> new DurableOrders.Cancel(surroundings))
+                .add("delete", _ -> new DurableOrders.Delete(surroundings))
+                .add("signal", _ -> new DurableOrders.Signal(surroundings))
+                .add("pause", _ -> new DurableOrders.Pause(surroundings))
+                .add("resume", _ -> new DurableOrders.Resume(surroundings))
+                .below(new CommandLine(new Calls()));
+    }
+
+    @Command(
+            name = "durable",
+            description = "Shows why stored calls wait or have failed, and retries, cancels or signals them.",
+            footer = {"", "docs/durable.md is the guide."})
+    private static final class Calls extends Help {}
+}

@@ -1,0 +1,217 @@
+package dev.hypha.cli.internal.durable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.RecordJson;
+import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.durable.CallQuery;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.CallStatus;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.DurableOperator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The commands that change calls.
+final class DurableOrders {
+    private DurableOrders() {}
+
+    /// An order for some calls. One that is refused does not stop the others.
+    private abstract static class ForCalls extends DurableCommand {
+        @Parameters(paramLabel = "ID", arity = "0..*", description = "The ids of the calls.")
+        private List<String> ids = List.of();
+
+        @Option(names = "--failed", description = "All calls that have failed, instead of ids.")
+        private boolean allFailed;
+
+        @Mixin
+        private Filter filter = new Filter();
+
+        private final String done;
+
+        ForCalls(Surroundings surroundings, String done) {
+            super(surroundings);
+            this.done = done;
+        }
+
+        /// Returns false if the call had already ended.
+        abstract boolean give(DurableOperator operator, String id);
+
+        @Override
+        final int run(DurableOperator operator) {
+            if (allFailed != ids.isEmpty()) {
+                throw wrong("give the ids of calls, or --failed");
+            } else if (filter.isGiven() && !allFailed) {
+                throw wrong("--function and --prefix need --failed");
+            }
+            // The list comes first, because a call that fails again would be found again.
+            List<String> chosen = allFailed
+                    ? calls(operator, filter.query().in(CallState.FAILED), Integer.MAX_VALUE).reversed().stream()
+                            .map(CallStatus::id)
+                            .toList()
+                    : ids;
+            List<String> changed = new ArrayList<>();
+            Map<String, String> refused = new LinkedHashMap<>();
+            for (String id : chosen) {
+                attempt(operator, id).ifPresentOrElse(why -> refused.put(id, why), () -> changed.add(id));
+                int count = changed.size() + refused.size();
+                if (count % 1_000 == 0) {
+                    err().println(count + " of " + chosen.size());
+                }
+            }
+            refused.values().forEach(why -> err().println("hypha: " + DisplayText.line(why)));
+            say(
+                    Map.of(done, changed, "refused", refused),
+                    done + " " + (changed.size() == 1 ? changed.getFirst() : changed.size() + " calls"));
+            return refused.isEmpty() ? OK : NOT_WELL;
+        }
+
+        private Optional<String> attempt(DurableOperator operator, String id) {
+            try {
+                return give(operator, id)
+                        ? Optional.empty()
+                        : Optional.of("the call '" + id + "' has already succeeded or been cancelled");
+            } catch (DurableException e) {
+                if (e.kind() == DurableException.Kind.UNAVAILABLE || e.kind() == DurableException.Kind.UNUSABLE) {
+                    throw e;
+                }
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Command(name = "retry", description = "Runs failed or cancelled calls again. Finished steps do not repeat.")
+    static final class RetryFailed extends ForCalls {
+        RetryFailed(Surroundings surroundings) {
+            super(surroundings, "retried");
+        }
+
+        @Override
+        boolean give(DurableOperator operator, String id) {
+            operator.retry(id);
+            return true;
+        }
+    }
+
+    @Command(name = "cancel", description = "Cancels calls and their steps. One that runs may still succeed.")
+    static final class Cancel extends ForCalls {
+        Cancel(Surroundings surroundings) {
+            super(surroundings, "cancelled");
+        }
+
+        @Override
+        boolean give(DurableOperator operator, String id) {
+            return operator.cancel(id);
+        }
+    }
+
+    @Command(name = "delete", description = "Deletes calls that have ended. Their ids can then run again.")
+    static final class Delete extends ForCalls {
+        Delete(Surroundings surroundings) {
+            super(surroundings, "deleted");
+        }
+
+        @Override
+        boolean give(DurableOperator operator, String id) {
+            operator.delete(id);
+            return true;
+        }
+    }
+
+    @Command(
+            name = "signal",
+            description = "Gives a value to a call that awaits it, now or later.",
+            footer = {
+                "",
+                "Exit code 0: this value counts; 1: another one came first, or it is too late; 2: wrong usage."
+            })
+    static final class Signal extends DurableCommand {
+        @Parameters(index = "0", paramLabel = "ID", description = "The id of the call.")
+        private String id = "";
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "The name that it awaits.")
+        private String name = "";
+
+        @Parameters(index = "2", paramLabel = "VALUE", description = "JSON, or else a text.")
+        private String value = "";
+
+        @Option(names = "--text", description = "The value is a text, also if it looks like JSON.")
+        private boolean isText;
+
+        Signal(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            JsonNode typed = isText ? RecordJson.of(value) : RecordJson.typed(value);
+            boolean counts = operator.signal(id, name, typed.isTextual() ? typed.toString() : value);
+            say(
+                    Map.of("counts", counts),
+                    counts
+                            ? "sent"
+                            : "not sent: '" + name + "' already has another value, or its wait or the call has ended");
+            return counts ? OK : NOT_WELL;
+        }
+    }
+
+    /// An order for one function, or for all.
+    private abstract static class ForFunction extends DurableCommand {
+        @Parameters(
+                paramLabel = "FUNCTION",
+                arity = "0..1",
+                description = "The whole name of a function (default: all).")
+        String function = DurableOperator.ALL_FUNCTIONS;
+
+        ForFunction(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        final int printPauses(DurableOperator operator) {
+            List<String> paused = operator.paused();
+            say(
+                    Map.of("paused", paused),
+                    paused.isEmpty() ? "nothing is paused" : "paused: " + String.join(", ", paused));
+            return OK;
+        }
+    }
+
+    @Command(name = "pause", description = "Starts no more calls on any worker, until they are resumed.")
+    static final class Pause extends ForFunction {
+        Pause(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            operator.pause(function);
+            if (!function.equals(DurableOperator.ALL_FUNCTIONS)
+                    && calls(operator, CallQuery.ALL.ofFunction(function), 1).isEmpty()) {
+                err().println("hypha: no call of '" + DisplayText.line(function)
+                        + "' is listed; check that this is the function's whole name");
+            }
+            return printPauses(operator);
+        }
+    }
+
+    @Command(name = "resume", description = "Ends a pause, or all pauses.")
+    static final class Resume extends ForFunction {
+        Resume(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            (function.equals(DurableOperator.ALL_FUNCTIONS) ? operator.paused() : List.of(function))
+                    .forEach(operator::resume);
+            return printPauses(operator);
+        }
+    }
+}

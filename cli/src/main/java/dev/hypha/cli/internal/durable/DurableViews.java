@@ -1,0 +1,220 @@
+package dev.hypha.cli.internal.durable;
+
+import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.cli.internal.support.Table;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.CallStatus;
+import dev.hypha.durable.DurableOperator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The commands that only read.
+final class DurableViews {
+    private DurableViews() {}
+
+    @Command(name = "status", description = "Counts the calls, and lists workers, pauses, schedules and limits.")
+    static final class Status extends DurableCommand {
+        Status(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            DurableOperator.Counts counts = operator.counts();
+            Map<String, Long> calls = new LinkedHashMap<>();
+            Stream.of(CallState.values())
+                    .forEach(state ->
+                            calls.put(DisplayText.lower(state), counts.calls().getOrDefault(state, 0L)));
+            List<String> paused = operator.paused();
+            List<DurableOperator.Schedule> schedules = operator.schedules();
+            Map<String, String> limits = new TreeMap<>();
+            operator.limits().forEach((name, limit) -> limits.put(name, limit.toString()));
+            print(
+                    Map.of(
+                            "calls",
+                            calls,
+                            "oldestDueSeconds",
+                            counts.oldestDue().toMillis() / 1e3,
+                            "workers",
+                            counts.workers(),
+                            "paused",
+                            paused,
+                            "schedules",
+                            schedules,
+                            "limits",
+                            limits),
+                    () -> {
+                        Table facts = new Table();
+                        calls.forEach((state, count) -> facts.add(state, count.toString()));
+                        facts.add(
+                                "oldest due",
+                                counts.oldestDue().isZero() ? "-" : DisplayText.duration(counts.oldestDue()));
+                        facts.add("workers", DisplayText.plain(counts.workers()));
+                        facts.add("paused", DisplayText.plain(paused));
+                        limits.forEach((name, limit) -> facts.add("limit " + name, limit));
+                        schedules.forEach(it -> facts.add(
+                                "schedule " + it.name(),
+                                it.function() + " at '" + it.expression() + "' " + it.zone() + ", next "
+                                        + time(it.next())));
+                        facts.print(out());
+                    });
+            return OK;
+        }
+    }
+
+    @Command(name = "ls", aliases = "list", description = "Lists the calls, the latest first, with why they wait.")
+    static final class Listing extends DurableCommand {
+        @Mixin
+        private Filter filter = new Filter();
+
+        @Option(
+                names = "--state",
+                split = ",",
+                paramLabel = "STATE",
+                description = "Only these: delayed, queued, running, waiting, succeeded, failed, cancelled.")
+        private List<CallState> states = List.of();
+
+        @Option(names = "--limit", paramLabel = "N", description = "At most so many (default: ${DEFAULT-VALUE}).")
+        private int limit = 100;
+
+        Listing(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            if (limit < 1 || limit > 1_000_000) {
+                throw wrong("--limit must be from 1 to 1000000, was " + limit);
+            }
+            List<CallStatus> found = calls(operator, filter.query().in(states.toArray(CallState[]::new)), limit + 1);
+            List<CallStatus> calls = found.subList(0, Math.min(limit, found.size()));
+            print(Map.of("calls", calls, "more", found.size() > limit), () -> {
+                if (calls.isEmpty()) {
+                    out().println(filter.isGiven() || !states.isEmpty() ? "no durable call fits" : "no durable calls");
+                    return;
+                }
+                Table table = new Table("ID", "FUNCTION", "STATE", "ATTEMPT", "SUBMITTED", "REASON");
+                calls.forEach(call -> table.add(
+                        call.id(),
+                        call.function(),
+                        DisplayText.lower(call.state()),
+                        "" + call.attempt(),
+                        time(call.submitted()),
+                        DisplayText.line(call.reason())));
+                table.print(out());
+                if (found.size() > limit) {
+                    out().println("There are older ones; raise --limit.");
+                }
+            });
+            return OK;
+        }
+    }
+
+    @Command(
+            name = "describe",
+            description = "Shows why a call waits or has failed, and its steps, sleeps and signals.")
+    static final class Describe extends DurableCommand {
+        @Parameters(paramLabel = "ID", description = "The id of a call or of a step.")
+        private String id = "";
+
+        Describe(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            Optional<DurableOperator.Details> found = operator.describe(id);
+            if (found.isEmpty()) {
+                err().println("hypha: there is no durable call '" + DisplayText.line(id)
+                        + "'; 'hypha durable ls' lists them");
+                return NOT_WELL;
+            }
+            DurableOperator.Details details = found.get();
+            print(details, () -> {
+                facts(details).print(out());
+                printSteps(details);
+                printWaits(details.waits());
+                details.failure().ifPresent(failure -> {
+                    out().println();
+                    (failure.code() + " " + failure.message() + "\n" + failure.stackTrace())
+                            .lines()
+                            .map(DisplayText::line)
+                            .forEach(out()::println);
+                });
+            });
+            return OK;
+        }
+
+        private static Table facts(DurableOperator.Details details) {
+            CallStatus call = details.status();
+            Table facts = new Table();
+            BiConsumer<String, String> add = (name, value) -> {
+                if (!value.isEmpty()) {
+                    facts.add(name, DisplayText.line(value));
+                }
+            };
+            add.accept("id", call.id());
+            add.accept("function", call.function());
+            add.accept("state", DisplayText.lower(call.state()));
+            add.accept("reason", call.reason());
+            add.accept("step of", call.parent().orElse(""));
+            add.accept("attempt", "" + call.attempt());
+            add.accept("lost workers", details.crashes() == 0 ? "" : "" + details.crashes());
+            add.accept("node", call.node().orElse(""));
+            add.accept(
+                    "limit",
+                    call.limit()
+                            .map(name -> name + " for " + call.key().orElse(""))
+                            .orElse(""));
+            add.accept("submitted", time(call.submitted()));
+            add.accept("due", time(call.due()));
+            add.accept("ended", call.ended().map(DurableCommand::time).orElse(""));
+            add.accept("options", details.options());
+            add.accept("callers", String.join(", ", details.callers()));
+            add.accept("trace", details.traceId().orElse(""));
+            return facts;
+        }
+
+        private void printSteps(DurableOperator.Details details) {
+            if (details.steps().isEmpty()) {
+                return;
+            }
+            Table table = new Table("STEP", "STATE", "ID", "REASON");
+            details.steps()
+                    .forEach(step -> table.add(
+                            step.name(),
+                            DisplayText.lower(step.status().state()),
+                            step.status().id(),
+                            DisplayText.line(step.status().reason())));
+            out().println();
+            table.print(out());
+            if (details.stepCount() > details.steps().size()) {
+                out().println("and " + (details.stepCount() - details.steps().size()) + " earlier steps");
+            }
+        }
+
+        private void printWaits(List<DurableOperator.Wait> waits) {
+            if (waits.isEmpty()) {
+                return;
+            }
+            Table table = new Table("WAIT", "KIND", "UNTIL", "STATE");
+            waits.forEach(it -> table.add(
+                    it.name(),
+                    it.signal() ? "signal" : "sleep",
+                    it.until().map(DurableCommand::time).orElse("-"),
+                    it.received() ? "received" : it.over() ? "over" : "waiting"));
+            out().println();
+            table.print(out());
+        }
+    }
+}
