@@ -75,6 +75,12 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>durable</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>testkit-support</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -38,6 +38,9 @@ class ArchitectureTest {
             # Commands and screens show more of graph jobs than programs can ask for.
             graph.internal.cluster.GraphMaster: cli graph-console
 
+            # Tests move the clock of durable calls.
+            durable.internal.TestClock: testkit-cluster
+
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli
 

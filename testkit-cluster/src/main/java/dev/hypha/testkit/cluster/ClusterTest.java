@@ -22,7 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 /// - `DistributedRuntime`: the client, or a worker if annotated with [OnNode];
 /// - `List<DistributedRuntime>`: the workers at the beginning of the test;
-/// - [Faults]; [TestCluster].
+/// - [Faults]; [TestCluster];
+/// - `Durable` and [DurableClock]: either one gives all nodes a store for durable calls.
 ///
 /// If a test fails, its seed is printed, with the command for running it again with that seed. The cluster is always
 /// closed after the test.

@@ -2,6 +2,7 @@ package dev.hypha.testkit.cluster;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.durable.Durable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -69,6 +70,10 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
             System.err.println(context.getDisplayName() + " failed on a cluster with " + replay);
         }
         cluster.close();
+        DurableClock clock = context.getStore(NAMESPACE).remove(DurableClock.class, DurableClock.class);
+        if (clock != null) {
+            clock.close();
+        }
     }
 
     @Override
@@ -78,7 +83,13 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
                 || type == Faults.class
                 || type == Coordination.class
                 || type == TestCluster.class
+                || isOfDurableCalls(type)
                 || isListOfRuntimes(parameter.getParameter().getParameterizedType());
+    }
+
+    /// By name, because most tests do not have that library.
+    private static boolean isOfDurableCalls(Class<?> type) {
+        return type == DurableClock.class || type.getName().equals("dev.hypha.durable.Durable");
     }
 
     private static boolean isListOfRuntimes(Type type) {
@@ -108,6 +119,15 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
                 .findAnnotation(OnNode.class)
                 .map(node -> cluster.runtime(node.value()))
                 .orElseGet(cluster::client);
+        if (isOfDurableCalls(type)) {
+            ExtensionContext.Store store = context.getStore(NAMESPACE);
+            DurableClock clock = store.get(DurableClock.class, DurableClock.class);
+            if (clock == null) {
+                clock = DurableClock.start(cluster);
+                store.put(DurableClock.class, clock);
+            }
+            return type == DurableClock.class ? clock : Durable.of(runtime);
+        }
         return type == Coordination.class ? Coordination.of(runtime) : runtime;
     }
 }

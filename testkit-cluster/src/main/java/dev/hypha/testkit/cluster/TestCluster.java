@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// A cluster of real nodes in this JVM, named `node-1` and so on, and a `client`, with [Faults] between them.
 ///
@@ -48,6 +50,7 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
     private final Faults faults;
     private final List<String> workers = new ArrayList<>();
     private final Map<String, ClusterRuntime> runtimes = new ConcurrentHashMap<>();
+    private final List<Consumer<ClusterRuntime>> additions = new CopyOnWriteArrayList<>();
 
     private TestCluster(int nodes, ClusterTransport transport, long seed, ClusterSetup setup) throws IOException {
         this.seed = seed;
@@ -100,7 +103,15 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
                     .peers(network.waysFrom(
                             name, workers.stream().filter(runtimes::containsKey).toList()));
         }
-        runtimes.put(name, builder.start());
+        ClusterRuntime started = builder.start();
+        runtimes.put(name, started);
+        additions.forEach(each -> each.accept(started));
+    }
+
+    /// Gives something to each living node now, and to each node that starts later.
+    void addToNodes(Consumer<ClusterRuntime> addition) {
+        additions.add(addition);
+        runtimes.values().forEach(addition);
     }
 
     /// Waits until every living node sees every living worker as active.
