@@ -62,6 +62,17 @@
       <artifactId>spring-tx</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>durable</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
     <!-- For dev.hypha.spring.test, like spring-boot-test and spring-test below. -->
     <dependency>
       <groupId>dev.hypha</groupId>

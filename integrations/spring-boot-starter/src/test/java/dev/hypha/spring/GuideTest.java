@@ -22,6 +22,7 @@ class GuideTest {
             import static org.junit.jupiter.api.Assertions.*;
             import dev.hypha.*;
             import dev.hypha.annotations.*;
+            import dev.hypha.durable.*;
             import dev.hypha.spring.test.*;
             import dev.hypha.testkit.cluster.*;
             import java.sql.*;

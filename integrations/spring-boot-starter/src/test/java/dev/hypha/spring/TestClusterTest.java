@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.RetryPolicy;
+import dev.hypha.durable.CallState;
+import dev.hypha.durable.Durable;
+import dev.hypha.durable.Start;
+import dev.hypha.durable.Submitted;
+import dev.hypha.spring.internal.DurableAutoConfiguration;
 import dev.hypha.spring.test.AutoConfigureTestCluster;
 import dev.hypha.testkit.cluster.ClusterSetup;
+import dev.hypha.testkit.cluster.DurableClock;
 import dev.hypha.testkit.cluster.Faults;
 import dev.hypha.testkit.cluster.TestCluster;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,7 +43,7 @@ class TestClusterTest {
     DistributedRuntime runtime;
 
     @Configuration
-    @ImportAutoConfiguration(HyphaAutoConfiguration.class)
+    @ImportAutoConfiguration({HyphaAutoConfiguration.class, DurableAutoConfiguration.class})
     @Import({Desk.class, FunctionBeansTest.Relay.class})
     static class Application {
         @Bean
@@ -65,6 +72,15 @@ class TestClusterTest {
         }
         assertEquals(Set.of("node-1", "node-2", "node-3"), names);
         Apps.assertHas(cluster.runtime("node-2").self().labels().toString(), "zone=eu-1", "called=node-2");
+    }
+
+    @Test
+    void aDelayedDurableCallRunsWhenTheTestMovesTheClock(@Autowired Durable durable, @Autowired DurableClock clock)
+            throws InterruptedException {
+        Submitted<String> call = durable.submit("later", DeskCalls.where(), Start.after(Duration.ofDays(3)));
+        assertEquals(CallState.DELAYED, call.status().state());
+        clock.advance(Duration.ofDays(3));
+        Apps.assertHas(call.join(), "node-");
     }
 
     @Test

@@ -15,7 +15,8 @@ final class PropertyNames {
     private static final Map<String, ConfigValues.Shape> KEYS = ConfigValues.keys();
 
     static {
-        for (String ofTheStarter : List.of("enabled", "fail-fast", "ready-timeout", "test.nodes", "test.seed")) {
+        for (String ofTheStarter :
+                List.of("enabled", "fail-fast", "ready-timeout", "use-data-source", "test.nodes", "test.seed")) {
             KEYS.put(ofTheStarter, ConfigValues.Shape.SINGLE);
         }
     }

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Import;
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@Import(TestClusterBeans.class)
+@Import({TestClusterBeans.class, TestDurableBeans.class})
 @ExtendWith(ClusterRepair.class)
 @PropertyMapping("hypha.test")
 public @interface AutoConfigureTestCluster {
