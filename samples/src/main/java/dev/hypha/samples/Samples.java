@@ -1,6 +1,7 @@
 package dev.hypha.samples;
 
 import dev.hypha.samples.billing.BillingSample;
+import dev.hypha.samples.durable.DurableSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
 import dev.hypha.samples.stream.Auctions;
@@ -21,6 +22,7 @@ public final class Samples {
             new Sample("failures", "every kind of failure, provoked and handled by a switch", Failures::main),
             new Sample(
                     "billing", "an application: files, prices, failures, upgrades (see --help)", BillingSample::main),
+            new Sample("durable", "orders in steps outlive a kill of every process", DurableSample::main),
             new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),
             new Sample(
                     "rollout",

@@ -85,6 +85,16 @@ class SamplesTest {
     }
 
     @Test
+    @Timeout(600)
+    @Tag("long")
+    void durableOrdersOutliveEveryProcess() throws Exception {
+        String printed = SampleJvms.start(Samples.class, "durable").endsWith(0);
+        assertTrue(
+                printed.contains("all three are killed") && printed.contains("each of 100 orders has exactly one"),
+                printed);
+    }
+
+    @Test
     void wordCountAddsUpTheFiles(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.txt"), "To be, or not to be");
         Files.writeString(directory.resolve("b.txt"), "that is the question: to");
