@@ -1,9 +1,7 @@
 package dev.hypha.durable;
 
-import dev.hypha.Failure;
-
 /// A request about durable calls was refused, or could not be carried out. The failure of a call itself is a
-/// [Failure]. The message begins with the code, and says what to do.
+/// [dev.hypha.Failure]. The message begins with the code, and says what to do.
 public final class DurableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,5 @@
 package dev.hypha.durable;
 
-import dev.hypha.Failure;
 import dev.hypha.security.Identity;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +41,7 @@ public interface DurableOperator {
             long stepCount,
             List<Wait> waits) {}
 
-    /// A [Failure] as text.
+    /// A [dev.hypha.Failure] as text.
     ///
     /// @param code such as `HYP-CALL-001`
     /// @param message what has happened

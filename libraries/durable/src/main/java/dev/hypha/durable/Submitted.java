@@ -1,7 +1,6 @@
 package dev.hypha.durable;
 
 import dev.hypha.CallFailedException;
-import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public interface Submitted<R> {
     /// Waits for the call to end. Interruption abandons the wait, not the call.
     ///
     /// @return the result
-    /// @throws CallFailedException carrying the [Failure] as data
+    /// @throws CallFailedException carrying the [dev.hypha.Failure] as data
     /// @throws InterruptedException if interrupted while waiting
     default R join() throws InterruptedException {
         return outcome().orThrow();

@@ -1,12 +1,11 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Millis;
 import java.time.Duration;
 import java.time.Instant;
 
 /// The durable calls in one database, divided by subject. Thread safe, also between processes. Every method of its
-/// parts throws [DurableException] if the database cannot be used.
+/// parts throws [dev.hypha.durable.DurableException] if the database cannot be used.
 public final class DurableStore implements AutoCloseable {
     private final Database database;
     private final String id;

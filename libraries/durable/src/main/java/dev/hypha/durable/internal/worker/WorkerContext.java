@@ -2,7 +2,6 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.CallHost;
-import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
@@ -11,7 +10,7 @@ import java.util.function.Supplier;
 
 /// What the parts of a worker share.
 ///
-/// @param store opens the store on first use, and throws [DurableException] as long as it cannot
+/// @param store opens the store on first use, and throws [dev.hypha.durable.DurableException] as long as it cannot
 /// @param concurrency how many calls run at once, without those that wait
 public record WorkerContext(
         NodeId node,
