@@ -24,7 +24,7 @@ final class DurableOrders {
     private DurableOrders() {}
 
     /// An order for some calls. One that is refused does not stop the others.
-    private abstract static class ForCalls extends DurableCommand {
+    abstract static class ForCalls extends DurableCommand {
         @Parameters(paramLabel = "ID", arity = "0..*", description = "The ids of the calls.")
         private List<String> ids = List.of();
 
@@ -163,7 +163,7 @@ final class DurableOrders {
     }
 
     /// An order for one function, or for all.
-    private abstract static class ForFunction extends DurableCommand {
+    abstract static class ForFunction extends DurableCommand {
         @Parameters(
                 paramLabel = "FUNCTION",
                 arity = "0..1",

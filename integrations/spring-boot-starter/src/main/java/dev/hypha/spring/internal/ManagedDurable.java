@@ -32,6 +32,7 @@ final class ManagedDurable implements SmartLifecycle {
     }
 
     /// The bean, which exists before the node does.
+    @SuppressWarnings("ReferenceEquality") // it implements equals
     Durable standIn() {
         return (Durable) Proxy.newProxyInstance(
                 Durable.class.getClassLoader(), new Class<?>[] {Durable.class}, (proxy, method, arguments) -> {
