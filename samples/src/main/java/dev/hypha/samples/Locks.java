@@ -109,10 +109,12 @@ final class Locks {
             awaitProgress(counts);
             for (LockInfo lock : coordination.locks()) {
                 String holder = lock.holder().node().name();
+                // The kill comes last, because the others may finish while its node restarts.
+                boolean kills = fault == FAULTS - 1;
                 System.out.printf(
                         "at %d, %s holds token %d and is %s%n",
-                        read(counts, "total"), holder, lock.token(), fault == 0 ? "killed" : "paused");
-                if (fault == 0) {
+                        read(counts, "total"), holder, lock.token(), kills ? "killed" : "paused");
+                if (kills) {
                     workers.killAndRestart(holder);
                 } else {
                     workers.named(holder).pause();
