@@ -31,6 +31,9 @@ final class Master {
     /// How long the driver of an endless job must last until earlier drivers no longer count.
     static final Duration STEADY = Duration.ofMinutes(1);
 
+    /// How long a master without the records of its predecessor waits for the reports of running drivers.
+    static final Duration LEARNING = Duration.ofSeconds(3);
+
     /// The maximum number of ended jobs that are kept.
     static final int ENDED_MAX = 100;
 
@@ -38,6 +41,7 @@ final class Master {
     private final MasterNodes nodes = new MasterNodes();
     private final Slots slots = new Slots();
     private final List<MasterEffect> effects = new ArrayList<>();
+    private Instant learnsUntil = Instant.MIN;
 
     /// A job, and the latest reports of its driver.
     private static final class Job {
@@ -76,6 +80,11 @@ final class Master {
         stored.stream()
                 .sorted(Comparator.comparing(JobRecord::submitted).thenComparing(JobRecord::id))
                 .forEach(record -> jobs.put(record.id(), new Job(record, now)));
+    }
+
+    /// Takes no new jobs for [#LEARNING]. A repeated submission would get a second driver with the id of the first.
+    void learnFromDrivers(Instant now) {
+        learnsUntil = now.plus(LEARNING);
     }
 
     boolean knows(NodeId node) {
@@ -125,7 +134,9 @@ final class Master {
     private MasterAnswer submit(String request, JobPlan plan, Instant now) {
         String id = id(plan, request);
         Job job = plan.isEndless() ? named(plan.name()).stream().findAny().orElse(null) : jobs.get(id);
-        if (job == null) {
+        if (job == null && now.isBefore(learnsUntil)) {
+            return MasterAnswer.Elsewhere.UNATTENDED; // the client asks again
+        } else if (job == null) {
             job = new Job(new JobRecord(id, plan, JobState.RUNNING, 0, 0, now, Optional.empty()), now);
             jobs.put(id, job);
             job.journal.add(now, "submitted");

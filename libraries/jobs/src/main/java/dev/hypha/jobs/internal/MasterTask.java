@@ -70,6 +70,14 @@ public final class MasterTask {
             }
             try (Leadership leadership = elected.get()) {
                 MasterTask started = new MasterTask(task, kind, settings, store, leadership);
+                if (!settings.isPermanent()
+                        && (here.isAttending()
+                                || new MasterClient(task.runtime(), kind)
+                                        .look()
+                                        .attended()
+                                        .isPresent())) {
+                    started.master.learnFromDrivers(started.clock.instant());
+                }
                 here.enter(started);
                 LOG.info(
                         "node {} leads jobs, term {}; the records of {} jobs are in {}{}",

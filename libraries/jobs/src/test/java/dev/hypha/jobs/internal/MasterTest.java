@@ -321,6 +321,21 @@ class MasterTest {
         assertEquals(JobState.DONE, only(empty).state());
     }
 
+    @Test
+    void aSubmissionThatIsRepeatedToAMasterWithoutRecordsStartsNoSecondDriver() {
+        Master successor = new Master(List.of(), BEGIN);
+        successor.learnFromDrivers(BEGIN);
+        MasterRequest again = new MasterRequest.Submit("00000001", PlainJob.of("ranks"));
+
+        assertInstanceOf(MasterAnswer.Elsewhere.class, successor.on(again, BEGIN));
+        successor.on(report(new DriverId("ranks-00000001", 1), 1, List.of()), BEGIN);
+        assertEquals(1, views(successor.on(again, BEGIN)).getFirst().attempt());
+        assertEquals(List.of(), starts(successor));
+
+        successor.on(new MasterRequest.Submit("00000002", PlainJob.of("ranks")), BEGIN.plus(Master.LEARNING));
+        assertEquals(1, starts(successor).size());
+    }
+
     private static JobView only(Master master) {
         return views(master.on(new MasterRequest.Jobs("ranks"), BEGIN)).getFirst();
     }
