@@ -41,6 +41,7 @@ class ExamplesTest {
                                     "dev.hypha.coordination",
                                     "dev.hypha.core",
                                     "dev.hypha.discovery",
+                                    "dev.hypha.durable",
                                     "dev.hypha.graph",
                                     "dev.hypha.graph.JobSpec",
                                     "dev.hypha.graph.algorithms",
@@ -142,6 +143,8 @@ class ExamplesTest {
         String path = ROOT.relativize(file).toString().replace('\\', '/');
         if (path.equals("docs/spring-boot.md")) {
             return false; // it needs Spring, so the starter's GuideTest compiles it
+        } else if (path.equals("docs/durable.md")) {
+            return false; // that library's GuideTest runs its examples
         }
         return path.matches("[^/]+\\.md|docs/.*\\.md|(?!.*target/).*src/main/java/.*\\.java");
     }

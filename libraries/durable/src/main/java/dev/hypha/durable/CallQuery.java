@@ -7,7 +7,7 @@ import java.util.Set;
 /// Selects a page of durable calls, the newest first. Steps are not listed: [DurableOperator#describe] shows them.
 ///
 /// ```java
-/// CallQuery.ALL.in(CallState.FAILED).ofFunction("shop.Billing.bill")
+/// CallQuery failed = CallQuery.ALL.in(CallState.FAILED).ofFunction("shop.Billing.bill");
 /// ```
 ///
 /// @param states the states to list; empty for all

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// ```java
 /// Durable durable = Durable.start(runtime, DurableOptions.sqlite(Path.of("shop.db")));
-/// Bill bill = durable.submit("bill/17", BillingCalls.bill(order)).join();
+/// Bill bill = durable.submit("bill/may", BillingCalls.bill(Month.MAY)).join();
 /// ```
 ///
 /// The outcome of a call is recorded once, but its effects may repeat: after a crash an idempotent function runs
@@ -22,8 +22,8 @@ import java.util.Optional;
 /// An idempotent function can divide its work into steps, whose outcomes are stored too:
 ///
 /// ```java
-/// long price = prices.today(order);                               // wrong: differs in the next run
-/// long price = durable.step("price", PriceCalls.today(order)).join();   // right: answered from the store
+/// int wrong = Shop.price("book"); // may differ in the next run
+/// int right = Durable.current().step("price", ShopCalls.price("book")).join(); // answered from the store
 /// ```
 ///
 /// All methods throw [DurableException] if there is no store, or if it is unavailable. Only [#step], [#sleep] and

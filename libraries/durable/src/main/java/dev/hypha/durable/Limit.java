@@ -8,8 +8,8 @@ import java.util.List;
 /// How many calls of one key may run at once, and how many may start in a period.
 ///
 /// ```java
-/// Limit.running(2).starts(10, Duration.ofSeconds(1))
-/// Limit.NONE.starts(100, Duration.ofHours(1))
+/// Limit mail = Limit.running(2).starts(10, Duration.ofSeconds(1));
+/// Limit hourly = Limit.NONE.starts(100, Duration.ofHours(1));
 /// ```
 ///
 /// With `running(1)` the calls of a key run in the order of their submission. A call keeps the key between its

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// When a durable call may start. Immutable. Times are those of the database's clock.
 ///
 /// ```java
-/// Start.after(Duration.ofDays(3)).limitedBy("mail", tenant)
+/// Start later = Start.after(Duration.ofDays(3)).limitedBy("mail", "acme");
 /// ```
 public final class Start {
     /// As soon as a worker has room.
