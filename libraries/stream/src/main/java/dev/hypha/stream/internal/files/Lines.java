@@ -2,7 +2,10 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -17,6 +20,10 @@ public final class Lines {
 
     public static final String TOO_LONG = "it has no line end within 4 MiB; only its first 4 KiB are kept";
     public static final Lines PLAIN = new Lines(UTF_8);
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final Charset encoding;
     private final boolean isUtf8;
@@ -55,11 +62,7 @@ public final class Lines {
     /// The position of the next CR or LF, or `to`.
     public int end(byte[] bytes, int from, int to) {
         if (width == 1) {
-            int at = from;
-            while (at < to && !isEnd(bytes[at])) {
-                at++;
-            }
-            return at;
+            return endOr('\n', bytes, from, to);
         }
         for (int at = from; at + width <= to; at += width) {
             if (isEnd(unit(bytes, at))) {
@@ -69,6 +72,28 @@ public final class Lines {
         return to;
     }
 
+    /// The position of the next CR, LF or other byte, or `to`. It looks at eight bytes at a time.
+    private static int endOr(char other, byte[] bytes, int from, int to) {
+        int at = from;
+        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+            long word = (long) WORDS.get(bytes, at);
+            long found = matches(word, '\n') | matches(word, '\r') | matches(word, other);
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (at < to && !isEnd(bytes[at]) && bytes[at] != other) {
+            at++;
+        }
+        return at;
+    }
+
+    /// Sets the high bit of the first byte that is equal to a character, and of none before it.
+    private static long matches(long word, char wanted) {
+        long difference = word ^ (ONES * wanted);
+        return (difference - ONES) & ~difference & HIGH_BITS;
+    }
+
     private static boolean isEnd(int unit) {
         return unit == '\n' || unit == '\r';
     }
@@ -76,6 +101,12 @@ public final class Lines {
     /// As [#end], but passes over line ends in quotes. A row with a stray quote ends with its first line, so that
     /// it does not take good rows with it.
     int rowEnd(byte[] bytes, int from, int to, char separator, boolean isAll) {
+        if (width == 1) {
+            int first = endOr('"', bytes, from, to);
+            if (first == to || bytes[first] != '"') {
+                return first;
+            }
+        }
         Field field = Field.NEW;
         for (int at = from; at + width <= to; at += width) {
             int unit = unit(bytes, at);
@@ -109,15 +140,23 @@ public final class Lines {
         return new String(bytes, from, to - from, encoding).getBytes(UTF_8);
     }
 
+    private static boolean isAscii(byte[] bytes, int from, int to) {
+        long bits = 0;
+        int at = from;
+        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+            bits |= (long) WORDS.get(bytes, at);
+        }
+        for (; at < to; at++) {
+            bits |= bytes[at];
+        }
+        return (bits & HIGH_BITS) == 0;
+    }
+
     /// Reads the event of a line.
     ///
     /// @throws IllegalArgumentException if the line is broken
     public <T> Optional<T> decode(byte[] bytes, int from, int to, LineDecoder<T> decoder) {
-        int bits = 0;
-        for (int at = from; at < to; at++) {
-            bits |= bytes[at];
-        }
-        if (isUtf8 && bits >= 0) {
+        if (isUtf8 && isAscii(bytes, from, to)) {
             return decoder.decode(bytes, from, to - from);
         }
         try {

@@ -33,10 +33,7 @@ public record Scalar(String expected, Function<String, Object> parser) {
 
     private static final Map<Class<?>, Scalar> TIMELESS = Map.ofEntries(
             entry(Long.class, "a whole number of 64 bits, with all its digits", RowFields::wholeNumber),
-            entry(
-                    Integer.class,
-                    "a whole number of 32 bits",
-                    text -> whole(text).intValueExact()),
+            entry(Integer.class, "a whole number of 32 bits", text -> Math.toIntExact(RowFields.wholeNumber(text))),
             entry(Short.class, "a whole number of 16 bits", text -> whole(text).shortValueExact()),
             entry(
                     Byte.class,

@@ -6,6 +6,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -128,9 +129,11 @@ final class Times {
         for (int at = SECONDS_END + 1; at < COMMON.length(); at++) {
             nanos = 10 * nanos + (at < end ? text.charAt(at) - '0' : 0);
         }
-        return LocalDate.of(100 * pair(text, 0) + pair(text, 2), pair(text, 5), pair(text, 8))
-                .atTime(pair(text, 11), pair(text, 14), pair(text, 17), nanos)
-                .toInstant(ZoneOffset.UTC);
+        long day = LocalDate.of(100 * pair(text, 0) + pair(text, 2), pair(text, 5), pair(text, 8))
+                .toEpochDay();
+        int second =
+                LocalTime.of(pair(text, 11), pair(text, 14), pair(text, 17)).toSecondOfDay();
+        return Instant.ofEpochSecond(TimeUnit.DAYS.toSeconds(day) + second, nanos);
     }
 
     private static boolean isCommon(String text, int end) {
