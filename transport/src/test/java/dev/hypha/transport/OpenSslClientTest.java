@@ -132,11 +132,14 @@ class OpenSslClientTest {
     private void assertRefused(TlsEngines engines, String code, String... arguments) throws Exception {
         log.clear();
         Seen seen = sClient(listen(engines), arguments);
-        Await.until(() -> "a line about the refusal; OpenSSL says: " + seen.diagnostics, () -> !log.isEmpty());
+        // The log also gets the refusals of classes that run meanwhile.
+        Await.until(
+                () -> code + " in " + log + "; OpenSSL says: " + seen.diagnostics,
+                () -> log.stream().anyMatch(line -> line.contains(": " + code + " ")));
         serving.close();
         assertEquals("", seen.application, seen::diagnostics);
         assertTrue(seen.diagnostics.toLowerCase(Locale.ROOT).contains("alert"), seen::diagnostics);
-        assertTrue(log.stream().anyMatch(line -> line.contains(": " + code + " ")), () -> code + " not in " + log);
+
         assertFalse(server.connection.isDone(), "nobody got in");
     }
 
