@@ -134,6 +134,23 @@ abstract class DurableStoreContract {
     }
 
     @Test
+    void aStrayOutcomeDoesNotHoldUpTheResultsOfItsBatch() throws SQLException {
+        long damaged = submit("a");
+        submit("b");
+        List<Claim> claimed = claim(2);
+        database.sql(
+                "INSERT INTO $outcomes (seq, ended, attempt, step, state) VALUES (" + damaged + ", 0, 1, 0, 'FAILED')");
+
+        var _ = store.reports()
+                .record(claimed.stream()
+                        .<Report>map(each -> new Report.Succeeded(each.run(), BYTES))
+                        .toList());
+
+        assertEquals(List.of("FAILED", "SUCCEEDED"), database.sql("SELECT state FROM $outcomes ORDER BY seq"));
+        assertEquals(0, database.count("$queue"));
+    }
+
+    @Test
     void dueCallsAreClaimedInOrderAndEndOnce() {
         long first = submit("a");
         submit("later", Start.after(ofDays(1)));

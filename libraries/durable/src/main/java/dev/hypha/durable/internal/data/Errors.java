@@ -56,6 +56,11 @@ public final class Errors {
                 Kind.UNUSABLE, DAMAGED, what + "; restore the data from a backup, or delete it and submit it again");
     }
 
+    public static DurableException damagedFile(String what) {
+        return new DurableException(
+                Kind.UNUSABLE, DAMAGED, what + "; check the path, or restore the file from a backup");
+    }
+
     public static DurableException otherStore(String what) {
         return new DurableException(
                 Kind.UNUSABLE, OTHER_STORE, what + "; give all nodes the same database and schema, or the same file");

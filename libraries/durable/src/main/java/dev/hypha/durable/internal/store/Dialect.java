@@ -125,7 +125,7 @@ abstract class Dialect {
     /// Records the results of calls that have no steps.
     ///
     /// @param results of different calls
-    /// @return the numbers of the calls that were ended
+    /// @return the numbers of the calls that were ended; the caller records the others one by one
     abstract long[] succeed(Sql sql, List<Report.Succeeded> results) throws SQLException;
 
     /// Runs work on the application's connection, so that all of it or nothing becomes part of the transaction.

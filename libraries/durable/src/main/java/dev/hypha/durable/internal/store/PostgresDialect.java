@@ -22,17 +22,17 @@ final class PostgresDialect extends Dialect {
             + ", poked AS (INSERT INTO $pokes (lane, due) SELECT lane, 0 FROM added) " + ENQUEUE
             + " FROM added RETURNING seq";
 
+    /// It joins nothing, because a plan for an empty queue could read all of a full one.
     private static final String SUCCEED = """
-            WITH given AS (SELECT ?::bigint[] AS seqs, ?::bigint[] AS tokens, ?::bytea[] AS results),
-            ended AS (
+            WITH ended AS (
                 DELETE FROM $queue
-                WHERE seq {in} AND token = (SELECT tokens[array_position(seqs, seq)] FROM given)
+                WHERE seq {in} AND token = (?::bigint[])[array_position(?::bigint[], seq)]
                     AND state = 'running' AND steps = 0
                 RETURNING seq, step, lane, attempt, node),
             poked AS (INSERT INTO $pokes (lane, due) SELECT DISTINCT lane, 0 FROM ended WHERE lane IS NOT NULL)
             INSERT INTO $outcomes (seq, step, state, ended, attempt, node, result)
-            SELECT seq, step, 'SUCCEEDED', {now}, attempt, node, results[array_position(seqs, seq)] FROM ended, given
-            ON CONFLICT (seq) DO NOTHING
+            SELECT seq, step, 'SUCCEEDED', {now}, attempt, node, (?::bytea[])[array_position(?::bigint[], seq)]
+            FROM ended
             RETURNING seq
             """;
 
@@ -108,7 +108,15 @@ final class PostgresDialect extends Dialect {
         long[] seqs = results.stream().mapToLong(each -> each.run().seq()).toArray();
         long[] tokens = results.stream().mapToLong(each -> each.run().token()).toArray();
         byte[][] values = results.stream().map(each -> each.result().toStore()).toArray(byte[][]::new);
-        return sql.longs(SUCCEED, seqs, tokens, values, seqs);
+        try {
+            return sql.longs(SUCCEED, seqs, tokens, seqs, values, seqs);
+        } catch (SQLException e) {
+            // Only damage gives a running call an outcome, and ON CONFLICT would cost every call a second search.
+            if (SqlErrors.isDuplicate(e)) {
+                return new long[0];
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -31,6 +31,10 @@ final class SqlErrors {
                 && !(e.getCause() instanceof SocketTimeoutException);
     }
 
+    static boolean isDuplicate(SQLException e) {
+        return state(e).equals("23505");
+    }
+
     static boolean isReadOnly(SQLException e) {
         return state(e).equals("25006") || sqliteCode(e) == SQLITE_READONLY;
     }
@@ -44,7 +48,7 @@ final class SqlErrors {
         Throwable root = e instanceof SQLTransientConnectionException && e.getCause() != null ? e.getCause() : e;
         String said = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         if (sqliteCode(e) == SQLITE_CORRUPT || sqliteCode(e) == SQLITE_NOTADB) {
-            return Errors.damaged(database + " is no intact SQLite file (" + said + ")");
+            return Errors.damagedFile(database + " is no intact SQLite file (" + said + ")");
         }
         String remedy;
         if (isReadOnly(e)) {
