@@ -40,6 +40,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     private final NodeParts node;
     private final Connection connection;
+
+    /// Reads the small results whose types have code of the application.
+    private final SharedThreads results = new SharedThreads();
+
     private final Owner owner;
     private final Callee callee;
     private final IdRing<SpawnedCall<?>> calls = new IdRing<>();
@@ -273,7 +277,12 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 succeed(call, frame.body());
             } else {
                 calls.remove(frame.id(), call);
-                readElsewhere(call, frame.retain());
+                RetainedBody body = frame.retain();
+                if (size <= INLINE_BYTES_MAX) {
+                    results.add(() -> succeed(call, body));
+                } else {
+                    Thread.startVirtualThread(() -> succeed(call, body));
+                }
             }
         } else if (frame.id() <= lastCallId) {
             endedCalls++; // the call timed out here
@@ -303,12 +312,15 @@ final class CallerLink implements ChannelLink, FrameHandler {
         return function != null && function.readsResultInline();
     }
 
-    private void readElsewhere(SpawnedCall<?> call, RetainedBody body) {
-        Thread.startVirtualThread(() -> {
-            try (body) {
-                succeed(call, body.reader());
-            }
-        });
+    @Override
+    public void onReadComplete() {
+        results.start();
+    }
+
+    private void succeed(SpawnedCall<?> call, RetainedBody body) {
+        try (body) {
+            succeed(call, body.reader());
+        }
     }
 
     private <R> void succeed(SpawnedCall<R> call, dev.hypha.spi.WireReader body) {
@@ -354,6 +366,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     @Override
     public void onClosed(CloseReason reason) {
+        ErrorGuard.untilMemory(results::start); // those of a read that broke off
         end(reason);
     }
 

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A body that starts as a small array on the heap, which is enough for most bodies, and continues in pooled memory.
 final class PooledBody extends OutgoingBody {
-    private static final int HEAP_START = 128;
+    private static final int HEAP_START = 256;
     private static final int HEAP_MAX = 2048;
+
+    private static final byte[] NOTHING = {};
 
     private final ByteBufAllocator memory;
     private final int bytesMax;
@@ -77,7 +79,7 @@ final class PooledBody extends OutgoingBody {
     public void close() {
         if (!closed) {
             closed = true;
-            buffer(ByteBuffer.allocate(0));
+            buffer(ByteBuffer.wrap(NOTHING));
             if (pooled != null) {
                 pooled.release();
                 pooled = null;
