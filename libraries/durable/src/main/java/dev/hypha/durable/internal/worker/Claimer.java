@@ -85,6 +85,10 @@ final class Claimer {
         due.add(queue);
     }
 
+    boolean mayAllHaveCalls(Set<Long> queues) {
+        return due.containsAll(queues);
+    }
+
     /// Takes over what the store has told.
     void update(DurableStore store, long lease, Claims.Look look) {
         paused = look.paused();
@@ -169,7 +173,7 @@ final class Claimer {
         int started = 0;
         try {
             for (Claim claim : store.claims().claim(as(lease, source), source.queue, slots)) {
-                Run run = new Run(runs, claim, source.function, 1);
+                Run run = new Run(runs, source.queue, claim, source.function, 1);
                 started++;
                 start(run, lease);
             }
@@ -189,7 +193,7 @@ final class Claimer {
             recorder.recordNotes(store); // so that a crash does not count against the calls that only wait
             var _ = recorder.recordReports(store);
             for (Claim claim : store.claims().claimReserved(as(reserved.lease(), reserved.source()), reserved.seq())) {
-                Run run = new Run(runs, claim, reserved.source().function, unused);
+                Run run = new Run(runs, reserved.source().queue, claim, reserved.source().function, unused);
                 unused = 0;
                 suspect = run;
                 start(run, reserved.lease());

@@ -10,6 +10,7 @@ import dev.hypha.durable.internal.store.RunId;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +32,9 @@ final class Recorder {
 
     /// What follows from the reports.
     ///
-    /// @param freedKeys whether limited calls may be admitted
+    /// @param freedKeys the queues of the limited calls that have ended, whose keys may admit others
     /// @param requeued whether calls are to run again
-    record Effects(boolean freedKeys, boolean requeued) {}
+    record Effects(Set<Long> freedKeys, boolean requeued) {}
 
     Recorder(WorkerContext context, Runs runs) {
         this.context = context;
@@ -46,7 +47,7 @@ final class Recorder {
     }
 
     Effects recordReports(DurableStore store) {
-        boolean freedKeys = false;
+        Set<Long> freedKeys = new HashSet<>();
         boolean requeued = false;
         while (fillBatch()) {
             List<Report> reports = batch.stream().map(Runs.Ended::report).toList();
@@ -60,7 +61,9 @@ final class Recorder {
             for (Runs.Ended each : batch) {
                 Claim claim = each.run().claim();
                 runs.remove(each.run());
-                freedKeys |= claim.lane().isPresent();
+                if (claim.lane().isPresent()) {
+                    freedKeys.add(each.run().queue());
+                }
                 count(each, accepted.contains(claim.run()));
                 if (each.report() instanceof Report.Succeeded || each.report() instanceof Report.Failed) {
                     byOrigin.computeIfAbsent(claim.origin(), _ -> new ArrayList<>())

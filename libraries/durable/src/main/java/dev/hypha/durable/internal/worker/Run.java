@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// One run of a claimed call: its slot, how it is stopped, and what its end means. Thread safe.
 public final class Run implements StoredRun {
     private final Runs runs;
+    private final long queue;
     private final Claim claim;
     private final FunctionDescriptor<?, ?> function;
 
@@ -67,8 +68,9 @@ public final class Run implements StoredRun {
     }
 
     /// @param slots those that the worker has taken for it
-    Run(Runs runs, Claim claim, FunctionDescriptor<?, ?> function, int slots) {
+    Run(Runs runs, long queue, Claim claim, FunctionDescriptor<?, ?> function, int slots) {
         this.runs = runs;
+        this.queue = queue;
         this.claim = claim;
         this.function = function;
         this.slots = slots;
@@ -76,6 +78,10 @@ public final class Run implements StoredRun {
 
     public Claim claim() {
         return claim;
+    }
+
+    long queue() {
+        return queue;
     }
 
     RunId runId() {

@@ -61,6 +61,7 @@ public final class Worker {
 
     // Used by the worker's thread. Times are those of System.nanoTime().
     private final Set<Long> notices = new HashSet<>();
+    private final Set<Long> freedKeys = new HashSet<>();
     private long lookedAt = System.nanoTime();
     private long lookAt = lookedAt;
     private long reconcileAt = lookedAt + RECONCILE_NANOS;
@@ -153,7 +154,7 @@ public final class Worker {
         }
         DurableStore store = context.open();
         Recorder.Effects effects = recorder.recordReports(store);
-        if (effects.requeued() || (effects.freedKeys() && runs.isRetired())) {
+        if (effects.requeued() || (!effects.freedKeys().isEmpty() && runs.isRetired())) {
             context.cluster().wakeAll();
         }
         if (lease.isEmpty()) {
@@ -168,9 +169,7 @@ public final class Worker {
             left.countDown();
             return 0;
         }
-        if (effects.freedKeys()) {
-            admitWanted.set(true);
-        }
+        freedKeys.addAll(effects.freedKeys());
         if (claimer.takeSuspectEnded()) {
             lookWanted.set(true);
         }
@@ -185,7 +184,8 @@ public final class Worker {
             hints.remove(queue);
             claimer.mayHaveCalls(queue);
         }
-        if (admitWanted.getAndSet(false)) {
+        if (admitWanted.getAndSet(false) || waitsForAdmission()) {
+            freedKeys.clear();
             Limits.Admitted admitted = store.limits().admit();
             admitted.queues().forEach(claimer::mayHaveCalls);
             admitted.nextMillis().ifPresent(millis -> lookAfter(System.nanoTime(), millis));
@@ -198,8 +198,14 @@ public final class Worker {
         return switch (result) {
             case MORE -> 0;
             case NO_ROOM -> Math.min(roomPause, untilLook());
-            case DONE -> untilLook();
+            case DONE -> waitsForAdmission() ? 0 : untilLook();
         };
+    }
+
+    /// The next calls of freed keys would stand behind those that are still due. So they are admitted together when a
+    /// queue runs out, or at the next look.
+    private boolean waitsForAdmission() {
+        return !claimer.mayAllHaveCalls(freedKeys);
     }
 
     private long untilLook() {
