@@ -9,6 +9,11 @@ final class Neighbourhoods {
     /// From this ratio of the lists' lengths on, a binary search is faster than a linear scan.
     private static final long MUCH_LONGER = 16;
 
+    private static final int MARKED_IDS_MAX = 1 << 25;
+
+    /// All 0 between two vertices. It ends with the worker's thread.
+    private static final ThreadLocal<byte[]> MARKS = ThreadLocal.withInitial(() -> new byte[0]);
+
     private Neighbourhoods() {}
 
     static long[] message(long id, long[] neighbours) {
@@ -33,8 +38,16 @@ final class Neighbourhoods {
 
     /// Counts the edges in these lists that lead to other senders.
     static long edgesAmong(List<long[]> messages) {
-        long[] senders =
-                messages.stream().mapToLong(message -> message[0]).sorted().toArray();
+        long[] senders = new long[messages.size()];
+        long all = 0;
+        for (int at = 0; at < senders.length; at++) {
+            senders[at] = messages.get(at)[0];
+            all |= senders[at];
+        }
+        if (all >= 0 && all < MARKED_IDS_MAX) {
+            return markedAmong(senders, (int) all, messages);
+        }
+        Arrays.sort(senders);
         long edges = 0;
         for (long[] message : messages) {
             edges += common(senders, message);
@@ -42,14 +55,50 @@ final class Neighbourhoods {
         return edges;
     }
 
+    /// Most graphs have small ids. A mark for each sender then replaces the comparisons.
+    ///
+    /// @param largest no sender has a larger id
+    private static long markedAmong(long[] senders, int largest, List<long[]> messages) {
+        byte[] marks = MARKS.get();
+        if (marks.length <= largest) {
+            marks = new byte[2 * Integer.highestOneBit(largest | 1)];
+            MARKS.set(marks);
+        }
+        for (long sender : senders) {
+            marks[(int) sender] = 1;
+        }
+        long edges = 0;
+        for (long[] message : messages) {
+            edges +=
+                    message.length > MUCH_LONGER * senders.length ? searched(senders, message) : marked(marks, message);
+        }
+        for (long sender : senders) {
+            marks[(int) sender] = 0;
+        }
+        return edges;
+    }
+
+    private static int marked(byte[] marks, long[] message) {
+        int found = 0;
+        for (int at = 1; at < message.length; at++) {
+            long id = message[at];
+            found += id >= 0 && id < marks.length ? marks[(int) id] : 0;
+        }
+        return found;
+    }
+
+    private static int searched(long[] ids, long[] message) {
+        int found = 0;
+        for (long id : ids) {
+            found += Arrays.binarySearch(message, 1, message.length, id) >= 0 ? 1 : 0;
+        }
+        return found;
+    }
+
     private static int common(long[] ids, long[] message) {
         int named = message.length - 1;
         if (named > MUCH_LONGER * ids.length) {
-            int found = 0;
-            for (long id : ids) {
-                found += Arrays.binarySearch(message, 1, message.length, id) >= 0 ? 1 : 0;
-            }
-            return found;
+            return searched(ids, message);
         }
         if (ids.length > MUCH_LONGER * named) {
             int found = 0;

@@ -12,14 +12,24 @@ import java.io.UncheckedIOException;
 /// With direction BOTH, the lowest bit of an entry distinguishes an edge from its opposite: it is 1 for an edge that
 /// leaves the receiving vertex.
 abstract class EdgeRouter {
+    private static final int BATCH = 1024;
+
     private final GraphSource source;
     private final Needs needs;
     private final Partitioner.Division division;
     private final boolean[] mine;
     private final boolean bothWays;
-    private long lastTail;
-    private int lastTailNumber;
-    private boolean lastTailKnown;
+
+    // The edges that wait to be routed. Looking up an end rarely hits the processor's cache. In a short loop over many
+    // edges, those look-ups overlap.
+    private final long[] tailIds = new long[BATCH];
+    private final long[] headIds = new long[BATCH];
+    private final double[] weights = new double[BATCH];
+    private final boolean[] tailsHere = new boolean[BATCH];
+    private final boolean[] headsHere = new boolean[BATCH];
+    private final int[] tails = new int[BATCH];
+    private final int[] heads = new int[BATCH];
+    private int waiting;
 
     EdgeRouter(GraphSource source, Assignment assignment, Needs needs, Partitioner.Division division) {
         this.source = source;
@@ -61,44 +71,56 @@ abstract class EdgeRouter {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+        routeWaiting();
     }
 
     private void edge(long from, long to, double weight) throws IOException {
-        boolean tailHere = isMine(from);
-        boolean headHere = isMine(to);
-        if (!tailHere && !headHere) {
-            return;
-        }
-        boolean incoming = headHere || (tailHere && bothWays);
-        int tail = tailHere || incoming ? tail(from, tailHere) : 0;
-        int head = incoming || needs.neighbours() ? number(to, headHere) : 0;
-        if (tailHere) {
-            leave(tail, to, head, weight);
-        }
-        if (incoming) {
-            boolean both = needs.direction() == Direction.BOTH;
-            // If values travel in both directions, one table serves to collect and to push: its entries
-            // are always vertices of this worker, and its rows include those of mirrors, which push.
-            boolean mirrored = both && needs.pushes();
-            if (mirrored ? tailHere : headHere) {
-                collect(head, bothWays ? tail << 1 : tail, weight);
-            }
-            if (mirrored ? headHere && (bothWays || !tailHere) : bothWays && tailHere) {
-                collect(tail, bothWays ? head << 1 | 1 : head, weight);
-            }
-            if (!both && needs.pushes()) {
-                push(tail, head, weight);
-            }
+        tailIds[waiting] = from;
+        headIds[waiting] = to;
+        weights[waiting] = weight;
+        tailsHere[waiting] = isMine(from);
+        headsHere[waiting] = isMine(to);
+        waiting += tailsHere[waiting] || headsHere[waiting] ? 1 : 0;
+        if (waiting == BATCH) {
+            routeWaiting();
         }
     }
 
-    private int tail(long id, boolean here) {
-        if (!lastTailKnown || id != lastTail) {
-            lastTail = id;
-            lastTailNumber = number(id, here);
-            lastTailKnown = true;
+    private void routeWaiting() throws IOException {
+        for (int edge = 0; edge < waiting; edge++) {
+            tails[edge] = number(tailIds[edge], tailsHere[edge]);
         }
-        return lastTailNumber;
+        for (int edge = 0; edge < waiting; edge++) {
+            boolean isNeeded = headsHere[edge] || bothWays || needs.neighbours();
+            heads[edge] = isNeeded ? number(headIds[edge], headsHere[edge]) : 0;
+        }
+        for (int edge = 0; edge < waiting; edge++) {
+            if (tailsHere[edge]) {
+                leave(tails[edge], headIds[edge], heads[edge], weights[edge]);
+            }
+        }
+        for (int edge = 0; edge < waiting; edge++) {
+            if (headsHere[edge] || bothWays) {
+                arrive(tails[edge], tailsHere[edge], heads[edge], headsHere[edge], weights[edge]);
+            }
+        }
+        waiting = 0;
+    }
+
+    private void arrive(int tail, boolean tailHere, int head, boolean headHere, double weight) throws IOException {
+        boolean both = needs.direction() == Direction.BOTH;
+        // If values travel in both directions, one table serves to collect and to push: its entries
+        // are always vertices of this worker, and its rows include those of mirrors, which push.
+        boolean mirrored = both && needs.pushes();
+        if (mirrored ? tailHere : headHere) {
+            collect(head, bothWays ? tail << 1 : tail, weight);
+        }
+        if (mirrored ? headHere && (bothWays || !tailHere) : bothWays && tailHere) {
+            collect(tail, bothWays ? head << 1 | 1 : head, weight);
+        }
+        if (!both && needs.pushes()) {
+            push(tail, head, weight);
+        }
     }
 
     private int number(long id, boolean here) {

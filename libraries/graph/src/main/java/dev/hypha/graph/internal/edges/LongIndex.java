@@ -9,6 +9,11 @@ import java.util.Arrays;
 /// is a hash table with open addressing.
 public final class LongIndex {
     private static final int SPARSENESS = 4;
+
+    /// A table of up to 16 MB may be emptier, as it is while the first edges of a graph are read.
+    private static final int SMALL = 1 << 22;
+
+    private static final int SMALL_SPARSENESS = 64;
     private static final int DIRECT_MIN = 1 << 12;
     private static final int LENGTH_MAX = Integer.MAX_VALUE - 8;
 
@@ -92,13 +97,17 @@ public final class LongIndex {
             index();
         } else if (key >= table.length) {
             long wanted = Math.max(key + 1, 2L * table.length);
-            long most = Math.min(LENGTH_MAX, SPARSENESS * (long) keys.length + DIRECT_MIN);
+            long most = directLength(keys.length);
             table = Arrays.copyOf(table, (int) Math.min(wanted, most));
         }
     }
 
     private boolean isDense() {
-        return smallest >= 0 && largest < DIRECT_MIN + SPARSENESS * (long) size && largest < LENGTH_MAX;
+        return smallest >= 0 && largest < directLength(size);
+    }
+
+    private static long directLength(long keys) {
+        return Math.min(LENGTH_MAX, DIRECT_MIN + Math.max(SPARSENESS * keys, Math.min(SMALL, SMALL_SPARSENESS * keys)));
     }
 
     /// Creates a new table, of the kind that suits the keys.

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// them by edges. All are numbered together, in the order of partition and id. So a vertex's neighbours have the same
 /// order however partitions are assigned, and sums are the same to the last bit.
 public final class Topology {
+
     private final Assignment assignment;
     private final Partitioner.Division division;
     private final SourceFingerprint fingerprint;
@@ -141,6 +142,16 @@ public final class Topology {
     /// The number of a vertex or mirror; negative if this worker does not have it.
     public int find(int partition, long id) {
         return Arrays.binarySearch(ids, starts[partition], starts[partition + 1], id);
+    }
+
+    /// As [#find], by a look at each of some vertices.
+    public int indexOf(long id, int from, int to) {
+        for (int vertex = from; vertex < to; vertex++) {
+            if (ids[vertex] == id) {
+                return vertex;
+            }
+        }
+        return -1;
     }
 
     /// The numbers of all mirrors of another worker's vertices, in ascending order.

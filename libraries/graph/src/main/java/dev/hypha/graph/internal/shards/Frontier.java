@@ -57,16 +57,16 @@ final class Frontier {
 
     /// The positions within `candidates` of the vertices that this frontier contains.
     int[] positionsAmong(int[] candidates) {
+        if (count == 0) {
+            return new int[0];
+        }
+        // Without a branch, which the processor could not predict.
+        int[] positions = new int[Math.min(count, candidates.length) + 1];
         int found = 0;
-        for (int candidate : candidates) {
-            found += contains(candidate) ? 1 : 0;
+        for (int i = 0; i < candidates.length; i++) {
+            positions[found] = i;
+            found += (int) (marks[candidates[i] >>> 6] >>> candidates[i]) & 1;
         }
-        int[] positions = new int[found];
-        for (int i = 0, next = 0; next < found; i++) {
-            if (contains(candidates[i])) {
-                positions[next++] = i;
-            }
-        }
-        return positions;
+        return Arrays.copyOf(positions, found);
     }
 }

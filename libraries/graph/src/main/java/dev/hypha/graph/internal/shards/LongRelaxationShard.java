@@ -12,6 +12,7 @@ import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.spi.RowBlock;
 import java.io.IOException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a [LongRelaxation]: if few vertices were lowered, they push their values; if many were, all vertices pull.
 ///
@@ -23,6 +24,11 @@ public final class LongRelaxationShard extends RelaxationShard {
     private final int edgeLength;
     private final Rows collected;
     private final long[] values;
+
+    private @Nullable ComponentValues components;
+
+    /// The edges with a length along which values were offered so far.
+    private long offered;
 
     /// The smallest value that is offered in this superstep.
     private long least;
@@ -44,7 +50,12 @@ public final class LongRelaxationShard extends RelaxationShard {
 
     @Override
     void relax() {
-        if (messages > pushed.entries() / 2) {
+        if (edgeLength == 0 && topology.isShared()) {
+            if (components == null) {
+                components = new ComponentValues(topology, values);
+            }
+            components.lower(current, next);
+        } else if (isPullCheaper()) {
             least = LongRelaxation.UNREACHED;
             for (int i = 0; i < current.count(); i++) {
                 least = Math.min(least, values[current.vertex(i)]);
@@ -65,6 +76,13 @@ public final class LongRelaxationShard extends RelaxationShard {
         } else {
             eachActive(this::push);
         }
+    }
+
+    /// With lengths, a vertex is rarely lowered twice. A pull then reads only the rows of those that are not reached.
+    private boolean isPullCheaper() {
+        offered += edgeLength * messages;
+        return messages > pushed.entries() / 2
+                || (messages > values.length && messages > (pushed.entries() - offered) / 2);
     }
 
     private void push(int vertex, RowBlock rows) {

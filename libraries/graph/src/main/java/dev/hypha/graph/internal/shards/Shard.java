@@ -23,6 +23,8 @@ import java.util.List;
 ///
 /// One thread works on a shard, but `receive` may run on a separate thread for each other worker.
 public abstract class Shard {
+    private static final int NEAR = 16;
+
     public final Topology topology;
     public final StepScope step;
     private final int[][] exports;
@@ -61,8 +63,17 @@ public abstract class Shard {
     /// Receives the ids of the vertices that have mirrors at another worker.
     public final void receiveMirrorIds(int worker, ColumnReader in) throws IOException, InterruptedException {
         int[] wanted = new int[in.readCount(topology.size())];
+        int last = -1;
+        int partitionEnd = 0;
         for (int i = 0; i < wanted.length; i++) {
-            wanted[i] = here(in.readLong());
+            long id = in.readLong();
+            // The ids of a partition ascend, so most are found soon after the one before.
+            last = topology.indexOf(id, last + 1, Math.min(partitionEnd, last + NEAR));
+            if (last < 0) {
+                last = here(id);
+                partitionEnd = topology.end(topology.partitionOf(id));
+            }
+            wanted[i] = last;
         }
         exports[worker] = wanted;
         onMirrorsKnown(worker);
