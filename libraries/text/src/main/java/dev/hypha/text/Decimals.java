@@ -52,11 +52,16 @@ final class Decimals {
             return digits;
         }
         int decimals = end - point - 1;
-        boolean mayBeGroup = decimals == 3 && point - begin <= 3 && bytes[begin] != '0';
-        if (point == begin || decimals == 0 || (mayBeGroup && (groupLine == 0 || commaLine > 0))) {
+        if (point == begin || decimals == 0 || !isPointPlain(bytes, begin, point, end)) {
             return Double.NaN;
         }
         return digits / POWERS[decimals]; // both operands are exact, so the result is rounded only once
+    }
+
+    /// Whether the point between some digits starts their decimals, and says nothing new about the other numbers.
+    boolean isPointPlain(byte[] bytes, int begin, int point, int end) {
+        boolean mayBeGroup = end - point - 1 == 3 && point - begin <= 3 && bytes[begin] != '0';
+        return isPointPlain && (!mayBeGroup || (groupLine != 0 && commaLine == 0));
     }
 
     /// Returns a number with a point as its decimal sign, for readers that cannot wait for the rows below. So in a file

@@ -29,6 +29,36 @@ public final class NumberColumn {
         return withPoint(field);
     }
 
+    /// Whether a field is a number that [#withPoint] and [#wholeWithPoint] return as it is, without learning from it.
+    /// Any thread may ask: what is true once stays so.
+    ///
+    /// @param mayHaveDecimals false for a column of whole numbers
+    public boolean isPlain(byte[] bytes, int from, int to, boolean mayHaveDecimals) {
+        int first = from < to && bytes[from] == '-' ? from + 1 : from;
+        int point = digitsEnd(bytes, first, to);
+        if (point == to || point == first) {
+            return point > first && hasPlain;
+        }
+        return mayHaveDecimals
+                && bytes[point] == '.'
+                && point + 1 < to
+                && digitsEnd(bytes, point + 1, to) == to
+                && decimals.isPointPlain(bytes, first, point, to);
+    }
+
+    /// Whether [#isPlain] is true for all numbers without decimals.
+    public boolean takesDigits() {
+        return hasPlain;
+    }
+
+    private static int digitsEnd(byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to && bytes[at] >= '0' && bytes[at] <= '9') {
+            at++;
+        }
+        return at;
+    }
+
     /// Programs write a real minus sign in Swedish, Norwegian and Finnish.
     private static String withHyphen(String field) {
         return field.startsWith("−") ? "-" + field.substring(1) : field;

@@ -3,17 +3,18 @@ package dev.hypha.stream.connect;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.LineDecoder;
+import dev.hypha.stream.internal.files.values.JsonEvents;
 import dev.hypha.stream.internal.files.values.StrictJson;
-import dev.hypha.stream.spi.EventJson;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /// Reads a line of JSON, and passes over blank lines.
 final class JsonDecoder<T> implements LineDecoder<T> {
-    private final EventJson<T> json;
+    private final JsonEvents<T> json;
 
     JsonDecoder(DataType<T> type, EventFormat format) {
-        json = new EventJson<>(type, format);
+        json = new JsonEvents<>(type, format);
     }
 
     @Override
@@ -24,6 +25,11 @@ final class JsonDecoder<T> implements LineDecoder<T> {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public int decodeUsual(byte[] bytes, int from, int until, List<T> events) {
+        return json.readUsualLines(bytes, from, until, events);
     }
 
     @Override

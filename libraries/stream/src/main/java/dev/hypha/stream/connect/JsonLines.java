@@ -1,9 +1,10 @@
 package dev.hypha.stream.connect;
 
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.FileFormat;
 import dev.hypha.stream.internal.files.LineEncoder;
-import dev.hypha.stream.spi.EventJson;
+import dev.hypha.stream.internal.files.values.JsonEvents;
 import java.nio.file.Path;
 
 /// Files with one event in each line, as [dev.hypha.stream.spi.EventJson] reads it. Blank lines are ignored.
@@ -16,6 +17,6 @@ public final class JsonLines {
     }
 
     static <T> LineEncoder<T> encoder(DataType<T> type) {
-        return new LineEncoder<>(".jsonl", "", new EventJson<>(type)::write);
+        return new LineEncoder<>(".jsonl", "", new JsonEvents<>(type, EventFormat.DEFAULT)::writeLines);
     }
 }

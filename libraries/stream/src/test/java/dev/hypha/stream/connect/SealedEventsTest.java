@@ -9,6 +9,8 @@ import dev.hypha.stream.Count;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.files.CsvEncoder;
 import dev.hypha.stream.spi.EventJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -86,11 +88,12 @@ class SealedEventsTest {
     }
 
     @Test
-    void aKeyInCsvHasItsName() {
+    void aKeyInCsvHasItsName() throws IOException {
         DataType<Count<Move, String>> type =
                 DataType.of(Count.class, DataType.of(Move.class), DataType.of(String.class));
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        CsvEncoder.of(type, false).write(List.of(new Count<>(new Audit(), "+49", 1)), lines);
         assertEquals(
-                "\"{\"\"@type\"\":\"\"Audit\"\"}\",+49,1",
-                new String(CsvEncoder.of(type, false).line().apply(new Count<>(new Audit(), "+49", 1)), UTF_8));
+                "\"{\"\"@type\"\":\"\"Audit\"\"}\",+49,1", lines.toString(UTF_8).strip());
     }
 }

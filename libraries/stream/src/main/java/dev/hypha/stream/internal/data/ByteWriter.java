@@ -10,6 +10,9 @@ public final class ByteWriter {
     static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
+    /// Up to here, [#number] writes a length in one byte.
+    private static final int SHORT_TEXT_MAX = 63;
+
     private byte[] bytes = new byte[32];
     private int size;
 
@@ -72,7 +75,24 @@ public final class ByteWriter {
     }
 
     public ByteWriter text(String value) {
-        return block(Texts.bytes(value));
+        int length = value.length();
+        if (length > SHORT_TEXT_MAX) {
+            return block(Texts.bytes(value));
+        }
+        // Most texts are short and of ASCII, and need no array of their own.
+        reserve(1 + length);
+        int all = 0;
+        for (int at = 0; at < length; at++) {
+            char letter = value.charAt(at);
+            bytes[size + 1 + at] = (byte) letter;
+            all |= letter;
+        }
+        if (all >= 0x80) {
+            return block(Texts.bytes(value));
+        }
+        bytes[size] = (byte) (length << 1);
+        size += 1 + length;
+        return this;
     }
 
     /// Moves the bytes of another writer here, as [#block] writes them.

@@ -59,6 +59,15 @@ public final class RecordAccess {
         }
     }
 
+    /// Returns null if the constructor refuses the values.
+    public @Nullable Object createOrNull(@Nullable Object[] values) {
+        try {
+            return create(values);
+        } catch (RuntimeException | AssertionError e) {
+            return null;
+        }
+    }
+
     public @Nullable Object get(Object record, int field) {
         try {
             return getters[field].invokeExact(record);

@@ -35,7 +35,7 @@ public final class CsvEncoder {
         String header = cells.stream()
                 .map(cell -> cell.name.isEmpty() ? "value" : cell.name)
                 .collect(Collectors.joining(",", "", "\n"));
-        return new LineEncoder<>(EXTENSION, header, result -> {
+        return LineEncoder.ofEach(EXTENSION, header, result -> {
             String row = cells.stream()
                     .map(cell -> cell.value
                             .apply(result)

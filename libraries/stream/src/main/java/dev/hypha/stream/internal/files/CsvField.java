@@ -1,5 +1,7 @@
 package dev.hypha.stream.internal.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JavaType;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Json;
@@ -11,9 +13,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// A field of a record that is read from a cell.
 ///
@@ -22,8 +24,6 @@ import java.util.stream.IntStream;
 record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar> scalar) {
     /// How exports of databases, R and spreadsheets write that a value is missing.
     private static final Pattern MISSING = Pattern.compile("(?i)NULL|\\\\N|NA|#?N/A|NaN|None");
-
-    private static final Set<Class<?>> WITH_DECIMALS = Set.of(Double.class, Float.class, BigDecimal.class);
 
     static CsvField of(RecordComponent field, Map<String, String> names, Map<Class<?>, Scalar> scalars) {
         JavaType declared = Json.MAPPER.constructType(field.getGenericType());
@@ -71,10 +71,29 @@ record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar>
         }
     }
 
+    /// Reads a cell of the usual form, which has no blanks around it and is valid UTF-8; or returns null.
+    @Nullable
+    Object readUsual(byte[] bytes, int from, int to, NumberColumn numbers) {
+        if (isOptional && from == to) {
+            return Optional.empty();
+        }
+        @Nullable Object value = null;
+        if (scalar.isEmpty()) {
+            value = new String(bytes, from, to - from, UTF_8);
+        } else if (!Number.class.isAssignableFrom(type) || numbers.isPlain(bytes, from, to, hasDecimals())) {
+            value = scalar.get().parseOrNull(bytes, from, to);
+        }
+        return isOptional && value != null ? Optional.of(value) : value;
+    }
+
+    private boolean hasDecimals() {
+        return type == Double.class || type == Float.class || type == BigDecimal.class;
+    }
+
     private String withPoint(String cell, NumberColumn numbers) {
         if (!Number.class.isAssignableFrom(type)) {
             return cell;
         }
-        return WITH_DECIMALS.contains(type) ? numbers.withPoint(cell) : numbers.wholeWithPoint(cell);
+        return hasDecimals() ? numbers.withPoint(cell) : numbers.wholeWithPoint(cell);
     }
 }

@@ -113,6 +113,8 @@ public final class CsvFormat<T> implements FileFormat<T> {
         private final List<List<Integer>> columns;
         private final Optional<String> fault;
         private final List<NumberColumn> numbers;
+        private final Optional<UsualRows> usual;
+
         /// The most cells of a row since the file was opened.
         private int widest;
 
@@ -130,6 +132,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
                     .mapToObj(at -> "the header must have one column '" + names.get(at) + "', and has "
                             + RowFields.shown(header.toString()))
                     .findFirst();
+            usual = fault.isPresent() ? Optional.empty() : UsualRows.of(access, fields, numbers, separator, header);
         }
 
         /// The larger, the better the separator fits. Blanks also divide titles, so they must leave only names.
@@ -166,6 +169,15 @@ public final class CsvFormat<T> implements FileFormat<T> {
             return IntStream.range(0, fields.size())
                     .allMatch(at ->
                             fields.get(at).mayBeEmpty() || !columns.get(at).contains(header.size() - 1));
+        }
+
+        /// A usual row must not change [#widest]. That only grows, so a thread that sees an old value just leaves the
+        /// row.
+        @Override
+        public int decodeUsual(byte[] bytes, int from, int until, List<T> events) {
+            return usual.isPresent() && widest >= header.size()
+                    ? usual.get().read(bytes, from, until, Erasure.of(events))
+                    : from;
         }
 
         @Override

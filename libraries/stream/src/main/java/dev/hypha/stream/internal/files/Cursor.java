@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one file from its [Mark] on. Between reads it has no buffer, unless the file is compressed. Each read includes
-/// the bytes that the mark covers, so it never continues in other content.
+/// Reads one file from its [Mark] on. Between reads it has no buffer, unless the file is compressed or [ReadAhead]
+/// has parts of it. Each read includes the bytes that the mark covers, so it never continues in other content.
 final class Cursor<T> implements Source.Partition<T>, Closeable {
-    private static final int CHUNK = 1 << 17;
+    private static final int CHUNK_MIN = 1 << 14;
+    private static final int CHUNK_MAX = 3 << 17;
 
     final Head<T> head;
     /// Whether the file may grow.
@@ -25,7 +26,12 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
 
     private final boolean endsInput;
     private final LineCounter counter = new LineCounter();
+    private final ReadAhead<T> ahead;
     private final boolean isPacked;
+
+    /// How many bytes probably have the rows of one read.
+    private int chunkLength = 1 << 17;
+
     private FileStat seen;
     /// The leading zeros of the file.
     private long skipped;
@@ -52,7 +58,9 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
     /// Whether the last read did not find the file, or found other content.
     private boolean isInDoubt;
 
-    Cursor(FileStat seen, OpenFile file, Head<T> head, Start.At start, boolean follows) throws IOException {
+    Cursor(FileStat seen, OpenFile file, Head<T> head, Start.At start, boolean follows, ReadAhead<T> ahead)
+            throws IOException {
+        this.ahead = ahead;
         this.seen = seen;
         this.head = head;
         this.mark = start.mark().of(seen.id());
@@ -137,6 +145,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
 
     @Override
     public void close() throws IOException {
+        ahead.forget(this);
         OpenFile open = kept;
         kept = null;
         if (open != null) {
@@ -223,6 +232,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
     public Supply read(Emitter<T> out) throws IOException {
         long before = mark.offset();
         if ((searched < limit || problem.isPresent()) && !isInDoubt) {
+            ReadAhead.beginReading();
             try {
                 if (isPacked && kept == null) {
                     kept = seen.open();
@@ -236,6 +246,8 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
                 }
             } catch (NoSuchFileException e) {
                 isInDoubt = true;
+            } finally {
+                ReadAhead.endReading();
             }
             notePacked();
         }
@@ -260,8 +272,13 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         if (isPacked) { // going back to number a broken line would mean unpacking again
             var _ = counter.lineAt(Math.max(0, before - Mark.SPAN), file, head.lines());
         }
-        for (int length = CHUNK; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
-            readChunk(file, Math.min(limit, before + length), out);
+        Optional<Chunk<T>> decoded = isPacked || outsideSince.isPresent() ? Optional.empty() : ahead.next(this, limit);
+        if (decoded.isPresent()) {
+            readChunk(file, decoded.get(), out);
+        }
+        for (int length = chunkLength; mark.offset() == before && searched < limit && !isInDoubt; length *= 2) {
+            long until = Math.min(limit, before + length);
+            readChunk(file, new Chunk<>(file, head, before, until, until), out);
         }
         if (mark.details().early() == 0 && !mark.isShort() && !isPacked) {
             mark = mark.withEarly(Mark.earlyOf(head, file, mark.offset()));
@@ -276,9 +293,10 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         }
     }
 
-    private void readChunk(OpenFile file, long until, Emitter<T> out) throws IOException {
-        long base = Math.max(0, mark.offset() - Mark.SPAN);
-        byte[] bytes = file.read(base, until);
+    private void readChunk(OpenFile file, Chunk<T> chunk, Emitter<T> out) throws IOException {
+        long base = chunk.base;
+        long until = chunk.until;
+        byte[] bytes = chunk.bytes;
         int to = bytes.length;
         int at = (int) (mark.offset() - base);
         // The second look finds a truncation during the first, which can leave zeros or new lines in the bytes.
@@ -288,6 +306,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
                         && (Mark.checkOf(head.hash(), bytes, to) != Mark.checkOf(head.hash(), file, until)
                                 || !continuesIn(file)))) {
             isInDoubt = true;
+            ahead.forget(this);
             return;
         }
         int first = at;
@@ -300,7 +319,14 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
             at = isInLongLine ? to - (to - at) % lines.width : end + lines.width;
         }
         int rows = 0;
-        for (at = lines.begin(bytes, at, to); at < to && rows < Columns.ROWS && !isInLongLine; rows++) {
+        for (at = lines.begin(bytes, at, to); at < chunk.rowsEnd && rows < Columns.ROWS && !isInLongLine; ) {
+            Chunk.Rows<T> usual = chunk.usualRows(at);
+            if (usual.to() > at) {
+                usual.events().forEach(out::emit);
+                rows += usual.events().size();
+                at = lines.begin(bytes, usual.to(), to);
+                continue;
+            }
             boolean isFull = to - at >= Lines.LENGTH_MAX;
             int end = head.rowEnd(bytes, at, to, isFinal || isFull);
             if (end == to && isFull) {
@@ -324,7 +350,11 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
             } else {
                 break;
             }
-            at = lines.begin(bytes, Math.min(to, end + lines.width), to);
+            at = lines.after(bytes, end, to);
+            rows++;
+        }
+        if (rows > 0) {
+            chunkLength = Math.clamp((at - first) * (Columns.ROWS + 64L) / rows, CHUNK_MIN, CHUNK_MAX) & -Integer.BYTES;
         }
         mark = mark.after(head.hash(), bytes, first, at, isInLongLine);
         searched = until == limit && rows < Columns.ROWS ? limit : mark.offset();

@@ -46,6 +46,7 @@ final class FileTracker<T> implements Closeable {
     private final Map<Object, Other> others = new HashMap<>();
     private final UnclaimedMarks unclaimed = new UnclaimedMarks();
     private final CopyDetector copies = new CopyDetector();
+    private final ReadAhead<T> ahead = new ReadAhead<>();
     private final Starts starts;
     private final SetAsideFiles setAside = new SetAsideFiles();
     private Optional<String> undecided = Optional.empty();
@@ -198,7 +199,7 @@ final class FileTracker<T> implements Closeable {
         }
         switch (start.orElse(null)) {
             case Start.At at -> {
-                return Optional.of(new Cursor<>(seen, file, top.orElseThrow(), at, settings.follows()));
+                return Optional.of(new Cursor<>(seen, file, top.orElseThrow(), at, settings.follows(), ahead));
             }
             case Start.Later(String why) -> {
                 others.remove(seen.key());

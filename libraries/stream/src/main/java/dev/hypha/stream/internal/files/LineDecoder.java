@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.text.Separator;
+import java.util.List;
 import java.util.Optional;
 
 /// Makes an event of a line of valid UTF-8.
@@ -21,6 +22,15 @@ public interface LineDecoder<T> {
     ///
     /// @throws IllegalArgumentException if the line is broken, with the reason
     Optional<T> decode(byte[] bytes, int from, int length);
+
+    /// A quicker way to the same events, for rows of the usual form. It stops at a row that is left to [#decode], near
+    /// the end of the array, or when the events fill a batch. The bytes may be invalid, and any thread may call it.
+    ///
+    /// @param until no row is taken that begins here or later
+    /// @return the position of the first row that was not taken
+    default int decodeUsual(byte[] bytes, int from, int until, List<T> events) {
+        return from;
+    }
 
     /// Whether a line is known to be whole although it has no line end.
     default boolean isWhole(byte[] line) {

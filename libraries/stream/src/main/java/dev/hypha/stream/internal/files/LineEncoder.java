@@ -5,19 +5,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Iterator;
 import java.util.function.Function;
 
 /// How results become lines of UTF-8.
 ///
 /// @param extension of files in this format, with the point
 /// @param header what each file begins with, including its line end
-/// @param line a result without its line end
-public record LineEncoder<T>(String extension, String header, Function<T, byte[]> line) {
+public record LineEncoder<T>(String extension, String header, Piece<T> piece) {
     private static final int CHUNK = 1 << 16;
+
+    /// Writes the next results as whole lines, until there are no more or the lines have about a size.
+    @FunctionalInterface
+    public interface Piece<T> {
+        void write(Iterator<T> results, ByteArrayOutputStream lines, int size) throws IOException;
+    }
+
+    /// Encodes each result by itself.
+    ///
+    /// @param line a result without its line end
+    static <T> LineEncoder<T> ofEach(String extension, String header, Function<T, byte[]> line) {
+        return new LineEncoder<>(extension, header, (results, lines, size) -> {
+            while (lines.size() < size && results.hasNext()) {
+                lines.writeBytes(line.apply(results.next()));
+                lines.write('\n');
+            }
+        });
+    }
 
     /// Writes `toString()`, with line ends in it as `\n` and `\r`.
     public static <T> LineEncoder<T> text() {
-        return new LineEncoder<>(
+        return ofEach(
                 ".txt",
                 "",
                 result -> result.toString()
@@ -29,14 +47,9 @@ public record LineEncoder<T>(String extension, String header, Function<T, byte[]
     /// Writes results in pieces of whole lines.
     public void write(Iterable<T> results, OutputStream out) throws IOException {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        for (T result : results) {
-            lines.writeBytes(line.apply(result));
-            lines.write('\n');
-            if (lines.size() >= CHUNK) {
-                lines.writeTo(out);
-                lines.reset();
-            }
+        for (Iterator<T> rest = results.iterator(); rest.hasNext(); lines.reset()) {
+            piece.write(rest, lines, CHUNK);
+            lines.writeTo(out);
         }
-        lines.writeTo(out);
     }
 }

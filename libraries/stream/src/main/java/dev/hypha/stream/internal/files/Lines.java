@@ -2,10 +2,8 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import dev.hypha.stream.internal.files.values.Words;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -20,10 +18,6 @@ public final class Lines {
 
     public static final String TOO_LONG = "it has no line end within 4 MiB; only its first 4 KiB are kept";
     public static final Lines PLAIN = new Lines(UTF_8);
-
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final Charset encoding;
     private final boolean isUtf8;
@@ -45,6 +39,10 @@ public final class Lines {
         return encoding.canEncode() && new String("\n".getBytes(encoding), UTF_8).contains("\n");
     }
 
+    boolean isUtf8() {
+        return isUtf8;
+    }
+
     int unit(byte[] bytes, int at) {
         int unit = 0;
         for (int each = 0; each < width; each++) {
@@ -59,10 +57,15 @@ public final class Lines {
         return isPair ? at + width : at;
     }
 
+    /// Where the line after a line's end begins, or `to`.
+    int after(byte[] bytes, int end, int to) {
+        return begin(bytes, Math.min(to, end + width), to);
+    }
+
     /// The position of the next CR or LF, or `to`.
     public int end(byte[] bytes, int from, int to) {
         if (width == 1) {
-            return endOr('\n', bytes, from, to);
+            return Words.indexOf(bytes, from, to, '\n', '\r', '\n');
         }
         for (int at = from; at + width <= to; at += width) {
             if (isEnd(unit(bytes, at))) {
@@ -70,28 +73,6 @@ public final class Lines {
             }
         }
         return to;
-    }
-
-    /// The position of the next CR, LF or other byte, or `to`. It looks at eight bytes at a time.
-    private static int endOr(char other, byte[] bytes, int from, int to) {
-        int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
-            long word = (long) WORDS.get(bytes, at);
-            long found = matches(word, '\n') | matches(word, '\r') | matches(word, other);
-            if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
-            }
-        }
-        while (at < to && !isEnd(bytes[at]) && bytes[at] != other) {
-            at++;
-        }
-        return at;
-    }
-
-    /// Sets the high bit of the first byte that is equal to a character, and of none before it.
-    private static long matches(long word, char wanted) {
-        long difference = word ^ (ONES * wanted);
-        return (difference - ONES) & ~difference & HIGH_BITS;
     }
 
     private static boolean isEnd(int unit) {
@@ -102,7 +83,7 @@ public final class Lines {
     /// it does not take good rows with it.
     int rowEnd(byte[] bytes, int from, int to, char separator, boolean isAll) {
         if (width == 1) {
-            int first = endOr('"', bytes, from, to);
+            int first = Words.indexOf(bytes, from, to, '\n', '\r', '"');
             if (first == to || bytes[first] != '"') {
                 return first;
             }
@@ -110,7 +91,9 @@ public final class Lines {
         Field field = Field.NEW;
         for (int at = from; at + width <= to; at += width) {
             int unit = unit(bytes, at);
-            if (field == Field.QUOTED) {
+            if (field == Field.QUOTED && unit != '"' && width == 1) {
+                at = Words.indexOf(bytes, at, to, '"', '"', '"') - 1;
+            } else if (field == Field.QUOTED) {
                 field = unit == '"' ? Field.CLOSED : field;
             } else if (isEnd(unit)) {
                 return at;
@@ -140,23 +123,11 @@ public final class Lines {
         return new String(bytes, from, to - from, encoding).getBytes(UTF_8);
     }
 
-    private static boolean isAscii(byte[] bytes, int from, int to) {
-        long bits = 0;
-        int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
-            bits |= (long) WORDS.get(bytes, at);
-        }
-        for (; at < to; at++) {
-            bits |= bytes[at];
-        }
-        return (bits & HIGH_BITS) == 0;
-    }
-
     /// Reads the event of a line.
     ///
     /// @throws IllegalArgumentException if the line is broken
     public <T> Optional<T> decode(byte[] bytes, int from, int to, LineDecoder<T> decoder) {
-        if (isUtf8 && isAscii(bytes, from, to)) {
+        if (isUtf8 && Words.isAscii(bytes, from, to)) {
             return decoder.decode(bytes, from, to - from);
         }
         try {

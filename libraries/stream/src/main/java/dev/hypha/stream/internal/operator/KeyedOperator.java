@@ -47,6 +47,9 @@ public abstract class KeyedOperator implements Operator {
     /// Handles the mail of all workers.
     public abstract void receive(List<ByteReader> mail);
 
+    /// Writes to the store what the operator has received, but kept on the heap.
+    public void beforeCheckpoint() {}
+
     /// Emits what is due, as long as the round has room.
     ///
     /// @return whether nothing is left that is due

@@ -1,17 +1,15 @@
 package dev.hypha.stream.internal.operator;
 
 import dev.hypha.stream.Columns;
+import dev.hypha.stream.StreamException;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Bytes;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
@@ -35,6 +33,7 @@ final class SessionOperator extends KeyedOperator {
     private final long gap;
     private final Cells cells;
     private final Timers timers;
+    private final RecentSessions recent;
     private final ByteWriter scratch = new ByteWriter();
     /// The latest session of the most recent keys. Each extension of a session leaves a deleted entry, and a search in
     /// RocksDB would pass them all.
@@ -46,6 +45,7 @@ final class SessionOperator extends KeyedOperator {
         this.gap = gap;
         this.cells = aggregation.cells().get();
         this.timers = new Timers(context);
+        this.recent = new RecentSessions(aggregation.cells().get(), this::add);
     }
 
     @Override
@@ -73,37 +73,39 @@ final class SessionOperator extends KeyedOperator {
 
     @Override
     public void receive(List<ByteReader> mail) {
-        Map<ByteBuffer, List<Session>> byKey = new LinkedHashMap<>();
+        if (mail.stream().noneMatch(ByteReader::hasMore)) {
+            recent.storeAll(); // so that a job at rest knows exactly when its next result is due
+        }
         for (ByteReader in : mail) {
             while (in.hasMore()) {
-                byKey.computeIfAbsent(ByteBuffer.wrap(in.block()), _ -> new ArrayList<>())
-                        .add(Session.read(in));
+                byte[] key = in.block();
+                long start = in.number();
+                try {
+                    recent.add(key, start, in.number(), in);
+                } catch (LongCells.Overflow e) {
+                    throw overflow(key, start);
+                }
             }
         }
-        byKey.forEach((key, sessions) -> {
-            try {
-                add(Bytes.of(key), sessions);
-            } catch (LongCells.Overflow e) {
-                throw Aggregation.overflow(
-                        aggregation.key().codec().read(new ByteReader(Bytes.of(key))),
-                        sessions.getFirst().start,
-                        context);
-            }
-        });
     }
 
-    private void add(byte[] key, List<Session> sessions) {
-        sessions.sort(Comparator.comparingLong(Session::start));
-        for (int from = 0, to; from < sessions.size(); from = to) {
-            long start = sessions.get(from).start;
-            long end = sessions.get(from).end;
+    @Override
+    public void beforeCheckpoint() {
+        recent.storeAll();
+    }
+
+    private void add(byte[] key, long start, long end, byte[] accumulator) {
+        try {
             begin();
-            for (to = from; to < sessions.size() && sessions.get(to).start < end; to++) {
-                end = Math.max(end, sessions.get(to).end);
-                merge(sessions.get(to));
-            }
+            cells.merge(0, context.reader(accumulator));
             store(key, start, end);
+        } catch (LongCells.Overflow e) {
+            throw overflow(key, start);
         }
+    }
+
+    private StreamException overflow(byte[] key, long time) {
+        return Aggregation.overflow(aggregation.key().codec().read(new ByteReader(key)), time, context);
     }
 
     /// Stores the current accumulator, merged with the stored sessions that it overlaps.
@@ -172,7 +174,15 @@ final class SessionOperator extends KeyedOperator {
 
     @Override
     public boolean fire() {
+        recent.storeEndingBy(eventTime());
         return timers.fire(eventTime(), (time, key, _) -> {
+            if (recent.storeBeginningBefore(key, time + 1)) {
+                // They may have extended this session, which then has a timer of its own.
+                if (context.store().get(stored(key, time + 1)).isPresent()) {
+                    timers.set(time, key);
+                }
+                return;
+            }
             byte[] stored = stored(key, time + 1);
             Session session =
                     Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
@@ -189,6 +199,6 @@ final class SessionOperator extends KeyedOperator {
 
     @Override
     public long nextDue() {
-        return timers.nextDue();
+        return Math.min(timers.nextDue(), recent.nextDue());
     }
 }

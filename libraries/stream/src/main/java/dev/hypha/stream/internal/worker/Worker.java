@@ -208,6 +208,9 @@ public final class Worker implements AutoCloseable {
                 roundState.allow(FIRE_MILLIS);
                 isUnfinished = !runner.keyed().fire();
             }
+            if (roundState.round.checkpoint() > 0) {
+                runner.keyed().beforeCheckpoint();
+            }
         });
     }
 

@@ -8,6 +8,13 @@ public final class FieldNames {
 
     private FieldNames() {}
 
+    /// Whether a name in JSON stands for a field that has no value under its exact name. Names such as `_id` and
+    /// `@type`
+    /// are those of tools, and must not fill a field that may be missing.
+    static boolean mayFill(String name, String field, boolean isOptional) {
+        return !(isOptional && !name.isEmpty() && !Character.isLetter(name.charAt(0))) && areAlike(field, name);
+    }
+
     /// Whether two names differ only in letter case, blanks and signs.
     public static boolean areAlike(String one, String other) {
         return FILLERS.matcher(one)

@@ -128,10 +128,7 @@ final class RecordReader extends DelegatingDeserializer {
             if (own.equals(name) || field.findAliases(context.getConfig()).contains(PropertyName.construct(name))) {
                 return new Match(field.getCreatorIndex(), true);
             }
-            // Names such as _id and @type are those of tools, and must not fill a field that may be missing.
-            boolean isForeign =
-                    field.getType().isReferenceType() && !name.isEmpty() && !Character.isLetter(name.charAt(0));
-            if (!isForeign && FieldNames.areAlike(own, name)) {
+            if (FieldNames.mayFill(name, own, field.getType().isReferenceType())) {
                 found = new Match(field.getCreatorIndex(), false);
             }
         }

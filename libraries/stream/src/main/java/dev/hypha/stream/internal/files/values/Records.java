@@ -69,21 +69,26 @@ final class Records extends SimpleModule {
     }
 
     private static boolean isPlainRecord(Class<?> type) {
-        Constructor<?>[] constructors = type.getDeclaredConstructors();
         return type.isRecord()
                 && type.getRecordComponents().length > 0
-                && Stream.<Stream<? extends AnnotatedElement>>of(
-                                Stream.of(type),
-                                Stream.of(type.getInterfaces()),
-                                Stream.of(type.getDeclaredFields()),
-                                Stream.of(type.getDeclaredMethods()),
-                                Stream.of(constructors),
-                                Stream.of(constructors).flatMap(each -> Stream.of(each.getParameters())))
-                        .flatMap(elements -> elements)
-                        .flatMap(Records::jacksonAnnotations)
+                && allJacksonAnnotations(type)
                         .allMatch(each -> UNDERSTOOD.contains(each.annotationType())
                                 && !(each instanceof JsonProperty property
                                         && property.access() != JsonProperty.Access.AUTO));
+    }
+
+    /// Those of a type, its interfaces and its members.
+    static Stream<Annotation> allJacksonAnnotations(Class<?> type) {
+        Constructor<?>[] constructors = type.getDeclaredConstructors();
+        return Stream.<Stream<? extends AnnotatedElement>>of(
+                        Stream.of(type),
+                        Stream.of(type.getInterfaces()),
+                        Stream.of(type.getDeclaredFields()),
+                        Stream.of(type.getDeclaredMethods()),
+                        Stream.of(constructors),
+                        Stream.of(constructors).flatMap(each -> Stream.of(each.getParameters())))
+                .flatMap(elements -> elements)
+                .flatMap(Records::jacksonAnnotations);
     }
 
     static Stream<Annotation> jacksonAnnotations(AnnotatedElement element) {

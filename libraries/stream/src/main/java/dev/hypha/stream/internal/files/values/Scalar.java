@@ -1,5 +1,8 @@
 package dev.hypha.stream.internal.files.values;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.stream.EventFormat;
 import dev.hypha.text.RowFields;
 import java.lang.invoke.MethodType;
@@ -24,16 +27,35 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// How a value without parts is read from text, in JSON and CSV alike. A value that does not fit is refused.
 ///
 /// @param expected what the text must be, for messages
-public record Scalar(String expected, Function<String, Object> parser) {
+/// @param shortcut gives what the parser gives, for the usual forms
+public record Scalar(String expected, Function<String, Object> parser, Shortcut shortcut) {
+    /// Reads a value from bytes, or returns null.
+    @FunctionalInterface
+    public interface Shortcut {
+        Shortcut NONE = (_, _, _) -> null;
+
+        @Nullable
+        Object read(byte[] bytes, int from, int to);
+    }
+
     private static final int DIGITS_MAX = 1000;
 
     private static final Map<Class<?>, Scalar> TIMELESS = Map.ofEntries(
-            entry(Long.class, "a whole number of 64 bits, with all its digits", RowFields::wholeNumber),
-            entry(Integer.class, "a whole number of 32 bits", text -> Math.toIntExact(RowFields.wholeNumber(text))),
+            entry(
+                    Long.class,
+                    "a whole number of 64 bits, with all its digits",
+                    RowFields::wholeNumber,
+                    Shortcuts::readLong),
+            entry(
+                    Integer.class,
+                    "a whole number of 32 bits",
+                    text -> Math.toIntExact(RowFields.wholeNumber(text)),
+                    Shortcuts::readInt),
             entry(Short.class, "a whole number of 16 bits", text -> whole(text).shortValueExact()),
             entry(
                     Byte.class,
@@ -41,7 +63,11 @@ public record Scalar(String expected, Function<String, Object> parser) {
                     text -> whole(text).byteValueExact()),
             entry(BigInteger.class, "a whole number", text -> decimal(text).toBigIntegerExact()),
             entry(BigDecimal.class, "a number", Scalar::decimal),
-            entry(Double.class, "a number that fits a double", text -> inRange(text, Double.valueOf(spelledOut(text)))),
+            entry(
+                    Double.class,
+                    "a number that fits a double",
+                    text -> inRange(text, Double.valueOf(spelledOut(text))),
+                    Shortcuts::readDouble),
             entry(Float.class, "a number that fits a float", text -> inRange(text, Float.valueOf(spelledOut(text)))),
             entry(Boolean.class, "true or false", Scalar::flag),
             entry(YearMonth.class, "a month such as 2026-03", YearMonth::parse),
@@ -62,7 +88,7 @@ public record Scalar(String expected, Function<String, Object> parser) {
         String local = own + " (see the option time-pattern)";
         Map<Class<?>, Scalar> all = new HashMap<>(TIMELESS);
         all.putAll(Map.ofEntries(
-                entry(Instant.class, moment, times::instant),
+                entry(Instant.class, moment, text -> times.zoned(text).toInstant(), times::usual),
                 entry(ZonedDateTime.class, moment, times::zoned),
                 entry(OffsetDateTime.class, moment, text -> times.zoned(text).toOffsetDateTime()),
                 entry(
@@ -82,7 +108,12 @@ public record Scalar(String expected, Function<String, Object> parser) {
     }
 
     private static Map.Entry<Class<?>, Scalar> entry(Class<?> type, String expected, Function<String, Object> parser) {
-        return Map.entry(type, new Scalar(expected, parser));
+        return entry(type, expected, parser, Shortcut.NONE);
+    }
+
+    private static Map.Entry<Class<?>, Scalar> entry(
+            Class<?> type, String expected, Function<String, Object> parser, Shortcut shortcut) {
+        return Map.entry(type, new Scalar(expected, parser, shortcut));
     }
 
     /// The scalar of a type, if it has one.
@@ -98,7 +129,8 @@ public record Scalar(String expected, Function<String, Object> parser) {
                     text -> all.stream()
                             .filter(each -> each.name().equalsIgnoreCase(text))
                             .max(Comparator.comparing(each -> each.name().equals(text)))
-                            .orElseThrow(IllegalArgumentException::new)));
+                            .orElseThrow(IllegalArgumentException::new),
+                    Shortcut.NONE));
         }
         return Optional.ofNullable(
                 scalars.get(MethodType.methodType(type).wrap().returnType()));
@@ -109,9 +141,22 @@ public record Scalar(String expected, Function<String, Object> parser) {
     /// @throws IllegalArgumentException with a message that continues after the name of a field
     public Object parse(String text) {
         try {
-            return parser.apply(text.strip());
+            // A letter that this encoding lacks becomes a question mark, which no shortcut takes.
+            byte[] bytes = text.getBytes(ISO_8859_1);
+            @Nullable Object usual = shortcut.read(bytes, 0, bytes.length);
+            return usual != null ? usual : parser.apply(text.strip());
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("must be " + expected + ", was '" + RowFields.shown(text) + "'", e);
+        }
+    }
+
+    /// Reads a value from valid UTF-8, or returns null where [#parse] refuses it.
+    public @Nullable Object parseOrNull(byte[] bytes, int from, int to) {
+        try {
+            @Nullable Object usual = shortcut.read(bytes, from, to);
+            return usual != null ? usual : parser.apply(new String(bytes, from, to - from, UTF_8).strip());
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            return null;
         }
     }
 

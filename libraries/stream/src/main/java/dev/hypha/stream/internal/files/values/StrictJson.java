@@ -86,7 +86,7 @@ public final class StrictJson {
                 module.<Object>addDeserializer(Erasure.of(each), new ScalarReader(type, scalar, times));
             }
         });
-        return module;
+        return module.addSerializer(Instant.class, new InstantWriter());
     }
 
     /// The line is shortened for the message, so the place of the mistake is named.

@@ -4,9 +4,7 @@ import dev.hypha.stream.EventFormat;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -21,11 +19,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads dates and times by an [EventFormat]. Thread safe.
 final class Times {
-    private static final String COMMON = "0000-00-00T00:00:00.000000000";
-    private static final int SECONDS_END = 19;
+    /// Some million years, within which each `Instant` has a date.
+    private static final long USUAL_SECONDS_MAX = 100_000_000_000_000L;
+
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,19}");
     private static final Pattern WITH_DECIMALS = Pattern.compile("-?[0-9]{1,12}\\.[0-9]{1,20}");
     /// The years 2001 to 2100 in seconds. In micro- or nanoseconds, they are numbers that no milliseconds ever are.
@@ -118,34 +118,14 @@ final class Times {
         return text.indexOf(' ') == 10 ? text.substring(0, 10) + 'T' + text.substring(11) : text;
     }
 
-    /// As [#zoned]. The most common form is read without a formatter, which would cost more than the rest of its
-    /// line.
-    Instant instant(String text) {
-        int end = text.length() - 1;
-        if (pattern.isPresent() || !isCommon(text, end)) {
-            return zoned(text).toInstant();
+    /// Reads the usual forms of [#zoned] without a formatter, which would cost more than the rest of their line.
+    @Nullable
+    Instant usual(byte[] bytes, int from, int to) {
+        if (pattern.isPresent()) {
+            return null;
         }
-        int nanos = 0;
-        for (int at = SECONDS_END + 1; at < COMMON.length(); at++) {
-            nanos = 10 * nanos + (at < end ? text.charAt(at) - '0' : 0);
-        }
-        long day = LocalDate.of(100 * pair(text, 0) + pair(text, 2), pair(text, 5), pair(text, 8))
-                .toEpochDay();
-        int second =
-                LocalTime.of(pair(text, 11), pair(text, 14), pair(text, 17)).toSecondOfDay();
-        return Instant.ofEpochSecond(TimeUnit.DAYS.toSeconds(day) + second, nanos);
-    }
-
-    private static boolean isCommon(String text, int end) {
-        boolean fits = end >= SECONDS_END && end <= COMMON.length() && text.charAt(end) == 'Z';
-        for (int at = 0; fits && at < end; at++) {
-            char sign = text.charAt(at);
-            fits = COMMON.charAt(at) == (sign >= '0' && sign <= '9' ? '0' : sign);
-        }
-        return fits;
-    }
-
-    private static int pair(String text, int at) {
-        return 10 * (text.charAt(at) - '0') + text.charAt(at + 1) - '0';
+        @Nullable Instant written = Shortcuts.readInstant(bytes, from, to);
+        @Nullable Long number = written == null ? Shortcuts.readLong(bytes, from, to) : null;
+        return number != null && unit.toSeconds(Math.abs(number)) < USUAL_SECONDS_MAX ? sinceEpoch(number) : written;
     }
 }
