@@ -38,7 +38,6 @@
     <module>integrations/checkpoint-redis</module>
     <module>integrations/checkpoint-jdbc</module>
     <module>runtime-core</module>
-    <module>fuzz</module>
     <module>runtime-local</module>
     <module>runtime-cluster</module>
     <module>coordination</module>
@@ -62,6 +61,7 @@
     <module>libraries/rollout-console</module>
     <module>libraries/durable-console</module>
     <module>libraries/stream</module>
+    <module>fuzz</module>
     <module>libraries/stream-rocksdb</module>
     <module>libraries/stream-console</module>
     <module>integrations/stream-kafka</module>
@@ -501,10 +501,6 @@
                 <packages>dev.hypha.rollout</packages>
               </group>
               <group>
-                <title>Durable calls</title>
-                <packages>dev.hypha.durable</packages>
-              </group>
-              <group>
                 <title>Security</title>
                 <packages>dev.hypha.security*</packages>
               </group>
@@ -697,6 +693,14 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+
+    <!-- The systems that benchmarks compare Hypha with; ./hypha bench builds them on demand. -->
+    <profile>
+      <id>peers</id>
+      <modules>
+        <module>bench/peers</module>
+      </modules>
     </profile>
 
     <!-- For .ci/coverage. All JVMs of all modules append to one file. -->

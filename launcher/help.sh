@@ -18,7 +18,7 @@ sample Runs a sample, or lists them all if no name is given.
 END
     describe_main_commands
     cat <<'END'
-bench Runs the benchmarks (JMH).
+bench Runs the benchmarks.
 soak Disturbs a cluster under load in rounds, and checks after each that no call is unaccounted for.
 trial Runs the fault scenarios of coordination, rollouts and streams at full length, on real processes.
 simulate Tests the membership of a thousand simulated nodes with joins, losses, crashes and a partition.
@@ -150,14 +150,42 @@ END
 
 usage_bench() {
     cat <<'END'
-Usage: ./hypha bench [NAME] [JMH ARGUMENTS]
-       ./hypha bench fan-out | observation | coordination | rollout | stream
-       ./hypha bench durable [--short]
-       ./hypha bench graph-checkpoints [DIRECTORY [SCALE...]]
-       ./hypha bench graph-processes DIRECTORY GRAPH...
+Usage: ./hypha bench NAME [ARGUMENTS]
+       ./hypha bench [NAME] [JMH ARGUMENTS]
 
-Runs the benchmarks in bench/ with JMH: without a name all of them, which takes some minutes. Each compares Hypha with a
-peer or a limit in the same run, because only such ratios hold beyond this machine.
+Runs the benchmarks in bench/. Each compares Hypha with a peer or a limit in the same run, because only such ratios hold
+beyond this machine. --peers adds other systems, which are downloaded then (about 400 MB).
+
+  calls [--peers] [SYSTEM...]
+              calls to another JVM, against bare Netty and Hazelcast; a SYSTEM is hypha, hypha:uds, hypha:inline,
+              hypha:tls, netty-echo, netty-codec-vt or hazelcast
+  files [--peers] [QUERY...]
+              streams over 3 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
+              sessions or count-one-file
+  nexmark [NUMBER...]
+              the queries 1 to 9 of NEXMark, against Flink
+  kafka       a stream over a topic, against bare consumers
+  stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events
+  graphs [GRAPH...]
+              six algorithms, against one thread over arrays; a GRAPH is rmat-SCALE, or a file with two ids a line
+  graph-job [GRAPH...]
+              reading, PageRank and writing, against one thread with a hand-written parser
+  graph-checkpoints [DIRECTORY [SCALE...]]
+              a graph job with checkpoints on a disk, against the same without
+  graph-processes DIRECTORY GRAPH...
+              PageRank in two JVMs, connected by a Unix socket in DIRECTORY; a GRAPH is
+              rmat-SCALE, or the common part of the names of a .v and a .e file of LDBC Graphalytics
+  nodes [NUMBER...]
+              what a node costs among 10 and 100, and how soon they notice a death
+  durable [--short]
+              durable calls on PostgreSQL, against a bare SQL loop and db-scheduler
+  coordination
+              registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls
+  rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale
+  observation throughput with metrics and traces, against none
+  fan-out     a million calls at once, against the virtual-thread executor
+
+These run with JMH; without a name all of them do, which takes some minutes:
 
   codec       convert values to bytes and back, against the serialization of the JDK
   frame       write and parse frames, against plain stores and loads
@@ -166,18 +194,6 @@ peer or a limit in the same run, because only such ratios hold beyond this machi
   local       spawn and join within one JVM, against the virtual-thread executor
   listener    the cost of listeners for a call within one JVM, against none
   log-context the cost of the logging context (MDC) for a call within one JVM, against a library without an MDC
-  observation throughput with metrics and traces, against none, in turn; no JMH, takes no arguments
-  fan-out     a million calls at once, against the virtual-thread executor; no JMH, takes no arguments
-  coordination
-              registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls; no JMH
-  rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale; no JMH
-  stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events; no JMH
-  durable     durable calls on PostgreSQL, against a bare SQL loop and db-scheduler; no JMH
-  graph-checkpoints
-              a graph job with checkpoints on a disk, against the same without, in turn; no JMH
-  graph-processes
-              PageRank in two JVMs, connected by a Unix socket in DIRECTORY; a GRAPH is
-              rmat-SCALE, or the common part of the names of a .v and a .e file of LDBC Graphalytics; no JMH
 
 Instead of a name you can give a pattern, such as 'Codec.*read'. Useful arguments of JMH:
 
@@ -194,6 +210,7 @@ END
 usage_soak() {
     cat <<'END'
 Usage: ./hypha soak [OPTIONS]
+       ./hypha soak --for DURATION [--seed N] [--nodes N]
 
 Puts a cluster under constant load and disturbs it in each round: kill, pause, drain, restart, partition, a
 one-way cut, a reset. After each round it checks: accepted = succeeded + failed + lost; no idempotent call
@@ -205,6 +222,8 @@ prints the calls concerned and how to run that round again.
   --seed N          decides what happens in which round (default: random, and printed)
   --nodes N         the number of workers, at least 2 (default 5)
   --in-process      run all nodes in one JVM instead of processes, which is faster
+  --for DURATION    run for a time such as 1h or 7d, in one JVM, and also load a stream, locks and durable calls;
+                    fail too if live heap, threads, descriptors or disk keep growing
 END
 }
 

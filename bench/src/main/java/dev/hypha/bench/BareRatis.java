@@ -23,7 +23,7 @@ final class BareRatis implements AutoCloseable {
     private final RaftClient client;
 
     BareRatis(Path folder) throws IOException {
-        List<Integer> ports = CoordinationSpeed.freePorts(3);
+        List<Integer> ports = Ports.free(3);
         List<RaftPeer> peers = ports.stream()
                 .map(port -> RaftPeer.newBuilder()
                         .setId("p" + port)

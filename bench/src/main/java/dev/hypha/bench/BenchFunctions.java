@@ -1,14 +1,11 @@
 package dev.hypha.bench;
 
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.bench.calls.Payload;
 
 /// The measured functions.
 final class BenchFunctions {
     private BenchFunctions() {}
-
-    /// The argument and result of [#echo].
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Payload(long id, String name, byte[] body) {}
 
     @DistributedFunction
     static int add(int a, int b) {

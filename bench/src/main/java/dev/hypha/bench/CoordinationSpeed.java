@@ -10,9 +10,6 @@ import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Topic;
 import dev.hypha.local.LocalRuntime;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +130,7 @@ public final class CoordinationSpeed {
 
     private void failover(Coordination coordination) throws InterruptedException {
         List<Long> millis = new ArrayList<>();
-        for (int round = 0; round < 5; round++) {
+        for (int round = 0; round < Size.of(5, 1); round++) {
             String leader = coordination.topology().leader().orElseThrow().name();
             long begun = System.nanoTime();
             Thread killing = Thread.ofPlatform().start(() -> nodes.kill(leader));
@@ -147,16 +144,5 @@ public final class CoordinationSpeed {
             }
         }
         System.out.println("first write after a killed leader, in ms (election timeout 1000): " + millis);
-    }
-
-    static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        for (ServerSocket each : sockets) {
-            each.close();
-        }
-        return sockets.stream().map(ServerSocket::getLocalPort).toList();
     }
 }

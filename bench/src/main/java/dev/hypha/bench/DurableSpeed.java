@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /// Measures durable calls on a PostgreSQL of its own, in turns with a bare SQL loop and db-scheduler.
@@ -67,9 +66,9 @@ public final class DurableSpeed {
         if (!isShort) {
             backlogs.put("durable, 2 workers with the default 50", new DurableBacklog(database, keys, 50, false));
         }
-        int tasks = isShort ? 15_000 : 50_000;
+        int tasks = Size.of(isShort ? 15_000 : 50_000, 300);
         Map<String, List<Round>> rounds = new LinkedHashMap<>();
-        for (int round = -1; round < (isShort ? 2 : 5); round++) { // the first one warms up
+        for (int round = Size.of(-1, 0); round < Size.of(isShort ? 2 : 5, 1); round++) { // the first one warms up
             for (var each : backlogs.entrySet()) {
                 Round measured = measure(each.getValue(), each.getKey().equals(SCHEDULER) ? tasks / 3 : tasks);
                 if (round >= 0) {
@@ -81,14 +80,14 @@ public final class DurableSpeed {
         Map<String, Double> rates = new HashMap<>();
         System.out.printf("%-48s %10s %16s%n", "a backlog of empty tasks", "tasks/s", "commits a task");
         rounds.forEach((name, all) -> {
-            double rate = median(all.stream().map(Round::tasksPerSecond));
+            double rate = Figures.median(all.stream().map(Round::tasksPerSecond).toList());
             rates.put(name, rate);
             System.out.printf(
                     Locale.ROOT,
                     "%-48s %10.0f %16.3f%n",
                     name,
                     rate,
-                    median(all.stream().map(Round::commitsPerTask)));
+                    Figures.median(all.stream().map(Round::commitsPerTask).toList()));
         });
         double durable = rates.getOrDefault(DURABLE, 0.0);
         goal("durable / bare loop", durable / rates.getOrDefault(BARE, 0.0), ">= 0.6");
@@ -141,7 +140,7 @@ public final class DurableSpeed {
     private void compare(String what, String goal, InTurns.Action ours) throws Exception {
         List<Double> own = new ArrayList<>();
         List<Double> inserts = new ArrayList<>();
-        int count = isShort ? 1_500 : 10_000;
+        int count = Size.of(isShort ? 1_500 : 10_000, 5);
         for (int i = -count; i < count; i++) {
             long begun = System.nanoTime();
             ours.run();
@@ -152,17 +151,12 @@ public final class DurableSpeed {
                 inserts.add((System.nanoTime() - between) / 1e3);
             }
         }
-        double mine = median(own.stream());
-        double insert = median(inserts.stream());
+        double mine = Figures.median(own);
+        double insert = Figures.median(inserts);
         goal(what, mine / insert, String.format(Locale.ROOT, "%s   (%.0f us / %.0f us)", goal, mine, insert));
     }
 
     private static void goal(String what, double ratio, String goal) {
         System.out.printf(Locale.ROOT, "%-48s %10.2f   goal %s%n", what, ratio, goal);
-    }
-
-    private static double median(Stream<Double> values) {
-        List<Double> sorted = values.sorted().toList();
-        return sorted.get(sorted.size() / 2);
     }
 }

@@ -25,9 +25,8 @@ final class Etcd implements AutoCloseable {
 
     /// Returns false if there is no `etcd` on the path.
     boolean start(Path folder) throws IOException, InterruptedException {
-        List<String> urls = CoordinationSpeed.freePorts(6).stream()
-                .map(port -> "http://127.0.0.1:" + port)
-                .toList();
+        List<String> urls =
+                Ports.free(6).stream().map(port -> "http://127.0.0.1:" + port).toList();
         String cluster = IntStream.range(0, 3)
                 .mapToObj(i -> "e" + i + "=" + urls.get(3 + i))
                 .collect(Collectors.joining(","));

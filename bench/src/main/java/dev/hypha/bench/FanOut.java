@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 /// One caller spawns a million calls and then joins them. The JDK's virtual-thread executor does the same, in turn
 /// in one JVM. Prints the best time, and the live heap with all calls spawned and ended.
 public final class FanOut {
-    private static final int CALLS = 1_000_000;
-    private static final int ROUNDS = 7;
+    private static final int CALLS = Size.of(1_000_000, 1000);
+    private static final int ROUNDS = Size.of(7, 1);
 
     private FanOut() {}
 

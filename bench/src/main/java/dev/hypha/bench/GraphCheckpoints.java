@@ -12,12 +12,10 @@ import dev.hypha.graph.algorithms.PageRank;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /// Measures the cost of checkpoints for a graph job: PageRank with one worker and with two, 20 supersteps. Runs
 /// without checkpoints, and with one in files every 2 supersteps, take turns in one JVM. The times do not include
@@ -27,8 +25,8 @@ public final class GraphCheckpoints {
     private static final int EDGE_FACTOR = 16;
     private static final int SUPERSTEPS = Integer.getInteger("hypha.bench.iterations", 20);
     private static final int EVERY = 2;
-    private static final int WARM_UP = Math.max(5, 600 / SUPERSTEPS);
-    private static final int ROUNDS = 25;
+    private static final int WARM_UP = Size.of(Math.max(5, 600 / SUPERSTEPS), 0);
+    private static final int ROUNDS = Size.of(25, 1);
     private static final double NANOS = 1e9;
 
     private final GraphSession session;
@@ -64,13 +62,11 @@ public final class GraphCheckpoints {
 
     private static void compare(Path parent, int scale, int workers, PrintStream out)
             throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory(parent, "hypha-checkpoints");
-        try (CheckpointStore store = FileCheckpointStore.open(directory)) {
+        try (TempFolder folder = TempFolder.in(parent);
+                CheckpointStore store = FileCheckpointStore.open(folder.path())) {
             RmatSource source = new RmatSource(scale, EDGE_FACTOR, 1);
             GraphSession session = GraphSession.of(source, workers, Partitioner.edgeBalanced());
             new GraphCheckpoints(session, store).compare("| %d | %d |".formatted(scale, workers), out);
-        } finally {
-            delete(directory);
         }
     }
 
@@ -121,13 +117,5 @@ public final class GraphCheckpoints {
 
     private static double cpu(Run[] runs) {
         return Arrays.stream(runs).mapToDouble(Run::cpuSeconds).sum();
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -25,9 +25,9 @@ import java.util.Map;
 /// iterations.
 public final class GraphProcesses {
     private static final int FEW = 10;
-    private static final int MANY = Integer.getInteger("hypha.bench.iterations", 2_000);
+    private static final int MANY = Integer.getInteger("hypha.bench.iterations", Size.of(2_000, 20));
     private static final int WORKERS = 2;
-    private static final int ROUNDS = 2;
+    private static final int ROUNDS = Size.of(2, 1);
 
     private final ClusterRuntime runtime;
     private int number;
@@ -51,37 +51,21 @@ public final class GraphProcesses {
             return;
         }
         Files.createDirectories(directory);
-        Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx" + Runtime.getRuntime().maxMemory(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        GraphProcesses.class.getName(),
-                        args[0])
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (ClusterRuntime runtime =
-                node("here", directory).peers(endpoint("there", directory)).start()) {
-            if (other.getInputStream().read() < 0) {
-                throw new IOException("the other JVM has ended with " + other.waitFor());
-            }
+        try (BenchJvm other = BenchJvm.start(List.of(), GraphProcesses.class, args[0]);
+                ClusterRuntime runtime =
+                        node("here", directory).peers(other.read().getFirst()).start()) {
             GraphProcesses run = new GraphProcesses(runtime);
             for (String graph : List.of(args).subList(1, args.length)) {
                 run.measure(graph, System.out);
             }
-        } finally {
-            other.destroy();
-            other.waitFor();
         }
     }
 
     /// Runs a node until the standard input ends, as it does when the other JVM is gone.
     private static void serve(Path directory) throws IOException {
         try (ClusterRuntime there = node("there", directory).start()) {
-            System.out.println(there.self());
-            while (System.in.read() >= 0) {
-                Thread.onSpinWait();
-            }
+            BenchJvm.answer(there.endpoint().orElseThrow());
+            BenchJvm.awaitEnd();
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.concurrent.Future;
 
 /// Measures two actions in alternating rounds, and prints the medians and their ratio.
 final class InTurns {
-    private static final int WARM_UP_ROUNDS = 5;
-    private static final int ROUNDS = 7;
-    private static final long ROUND_NANOS = Duration.ofMillis(700).toNanos();
+    private static final int WARM_UP_ROUNDS = Size.of(5, 0);
+    private static final int ROUNDS = Size.of(7, 1);
+    private static final long ROUND_NANOS = Duration.ofMillis(Size.of(700, 1)).toNanos();
 
     @FunctionalInterface
     interface Action {
@@ -42,9 +42,9 @@ final class InTurns {
                 Locale.ROOT,
                 "%-48s %9.2f us %9.2f us   ratio %.2f (%.2f to %.2f)%n",
                 what,
-                median(own),
-                median(other),
-                median(ratios),
+                Figures.median(own),
+                Figures.median(other),
+                Figures.median(ratios),
                 Collections.min(ratios),
                 Collections.max(ratios));
     }
@@ -54,7 +54,7 @@ final class InTurns {
         for (int round = 0; round < ROUNDS; round++) {
             times.add(micros(1, action));
         }
-        System.out.printf(Locale.ROOT, "%-48s %9.2f us%n", what, median(times));
+        System.out.printf(Locale.ROOT, "%-48s %9.2f us%n", what, Figures.median(times));
     }
 
     /// The time of a round, divided by the actions of all threads.
@@ -62,9 +62,10 @@ final class InTurns {
         long begun = System.nanoTime();
         Callable<Long> loop = () -> {
             long count = 0;
-            for (; System.nanoTime() - begun < ROUND_NANOS; count++) {
+            do {
                 action.run();
-            }
+                count++;
+            } while (System.nanoTime() - begun < ROUND_NANOS);
             return count;
         };
         long total = 0;
@@ -74,9 +75,5 @@ final class InTurns {
             }
         }
         return (System.nanoTime() - begun) / 1e3 / total;
-    }
-
-    private static double median(List<Double> values) {
-        return values.stream().sorted().toList().get(values.size() / 2);
     }
 }

@@ -8,11 +8,9 @@ import dev.hypha.Placement;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.local.LocalTransport;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Measures the cost of metrics and traces: the throughput with each kind of [Observers], as a ratio to that with
 /// none, and the same for the processor time of a call. Both take turns in one JVM, so that other load on the machine
@@ -34,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// There are three kinds of calls: within a node; to another node over TCP, 64 at a time; and the same with a
 /// function that computes for about 20 microseconds.
 public final class ObservationOverhead {
-    private static final int ROUNDS = 31;
-    private static final long ROUND_NANOS = 150_000_000;
-    private static final long WARM_UP_NANOS = 3_000_000_000L;
+    private static final int ROUNDS = Size.of(31, 1);
+    private static final long ROUND_NANOS = 1_000_000L * Size.of(150, 20);
+    private static final long WARM_UP_NANOS = 1_000_000L * Size.of(3000, 1);
     private static final int OUTSTANDING = 64;
     private static final int WORK = 20_000;
 
@@ -120,29 +117,13 @@ public final class ObservationOverhead {
 
     /// Measures in a new JVM, because each kind of listener affects how the JVM compiles the code for the others.
     private static Map<String, Cell> measuredApart(Observers observers) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ObservationOverhead.class.getName(),
-                        observers.name())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
         Map<String, Cell> cells = new LinkedHashMap<>();
-        try (BufferedReader lines = process.inputReader()) {
-            for (@Nullable String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String[] fields = line.split("\t", -1);
-                cells.put(
-                        fields[0],
-                        new Cell(
-                                Double.parseDouble(fields[1]),
-                                Double.parseDouble(fields[2]),
-                                Double.parseDouble(fields[3])));
+        try (BenchJvm jvm = BenchJvm.start(List.of(), ObservationOverhead.class, observers.name())) {
+            for (Kind kind : Kind.values()) {
+                double[] values =
+                        jvm.read().stream().mapToDouble(Double::parseDouble).toArray();
+                cells.put(kind.title, new Cell(values[0], values[1], values[2]));
             }
-        }
-        int status = process.waitFor();
-        if (status != 0) {
-            throw new IOException("measuring " + observers + " ended with status " + status);
         }
         return cells;
     }
@@ -181,13 +162,7 @@ public final class ObservationOverhead {
             ratios[round] = with.perSecond / without.perSecond;
             processorRatios[round] = with.processorNanos / without.processorNanos;
         }
-        System.out.printf(
-                Locale.ROOT,
-                "%s\t%.1f\t%.4f\t%.4f%n",
-                kind.title,
-                median(base),
-                median(ratios),
-                median(processorRatios));
+        BenchJvm.answer(median(base), median(ratios), median(processorRatios));
     }
 
     private static double median(double[] values) {

@@ -1,7 +1,8 @@
 package dev.hypha.bench;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.bench.BenchFunctions.Payload;
+import dev.hypha.bench.calls.CallSystem;
+import dev.hypha.bench.calls.Payload;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.security.Authorizer;
@@ -22,12 +23,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Plugs Hypha into a benchmark that compares systems which run functions in another JVM. The benchmark finds this
-/// class by name and its methods by reflection.
+/// Hypha's side of the comparison of systems that run functions in another JVM. A harness outside this repository can
+/// find this class by name, and its methods by reflection.
 ///
 /// Variants: none is TCP, `uds` a Unix socket, `inline` TCP with functions that run on the event loop, `uds-inline`
 /// both, `tls` TCP with mutual TLS by the fastest available implementation, `tls-jdk` by the JDK's.
-public final class PeersPlugin {
+public final class PeersPlugin implements CallSystem {
     private static final List<String> VARIANTS = List.of("", "uds", "inline", "uds-inline", "tls", "tls-jdk");
 
     private final boolean unix;
@@ -57,6 +58,7 @@ public final class PeersPlugin {
     ///
     /// @param port the port to listen at
     /// @param directory the directory for its files
+    @Override
     public void serve(int port, Path directory) {
         runtime = builder("server", directory).listen(endpoint(port, directory)).start();
     }
@@ -65,6 +67,7 @@ public final class PeersPlugin {
     ///
     /// @param port the port of the other node
     /// @param directory the directory with the other node's files
+    @Override
     public void connect(int port, Path directory) {
         runtime = builder("client", directory)
                 .client()
@@ -96,6 +99,7 @@ public final class PeersPlugin {
     /// @param a a number
     /// @param b another number
     /// @return the sum
+    @Override
     public CompletableFuture<Integer> add(int a, int b) {
         return started()
                 .spawn(inline ? BenchFunctionsCalls.addInline(a, b) : BenchFunctionsCalls.add(a, b))
@@ -109,7 +113,8 @@ public final class PeersPlugin {
     /// @param name its name
     /// @param body its body
     /// @return the record that came back
-    public CompletableFuture<?> echo(long id, String name, byte[] body) {
+    @Override
+    public CompletableFuture<Payload> echo(long id, String name, byte[] body) {
         Payload payload = new Payload(id, name, body);
         return started()
                 .spawn(inline ? BenchFunctionsCalls.echoInline(payload) : BenchFunctionsCalls.echo(payload))

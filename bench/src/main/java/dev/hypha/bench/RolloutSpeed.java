@@ -18,11 +18,8 @@ import dev.hypha.rollout.internal.ExtensionRegistry;
 import dev.hypha.rollout.internal.HealthPoll;
 import dev.hypha.rollout.spi.Stage;
 import dev.hypha.text.Options;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -38,8 +35,8 @@ import java.util.stream.IntStream;
 public final class RolloutSpeed {
     private static final int STAGES = 5;
     private static final int STEPS = 4;
-    private static final int WAITING = 10_000;
-    private static final int INSTANCES = 1000;
+    private static final int WAITING = Size.of(10_000, 100);
+    private static final int INSTANCES = Size.of(1000, 10);
 
     private final RaftNodes nodes;
     private final CheckpointStore store;
@@ -53,9 +50,6 @@ public final class RolloutSpeed {
 
     public static void main(String[] arguments) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
-        if (arguments.length > 0) {
-            serveHealth();
-        }
         health();
         try (RaftNodes nodes = new RaftNodes()) {
             new RolloutSpeed(nodes, FileCheckpointStore.open(nodes.folder().resolve("checkpoints"))).steps();
@@ -149,16 +143,10 @@ public final class RolloutSpeed {
 
     /// The instances are paths of a server in another process, so that only the driver's processor time counts.
     private static void health() throws Exception {
-        Process server = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Dsun.net.httpserver.nodelay=true",
-                        "-Dsun.net.httpserver.maxIdleConnections=5000",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        RolloutSpeed.class.getName(),
-                        "serve")
-                .start();
-        String base = server.inputReader().readLine();
+        BenchJvm server = BenchJvm.start(
+                List.of("-Dsun.net.httpserver.nodelay=true", "-Dsun.net.httpserver.maxIdleConnections=5000"),
+                HealthServer.class);
+        String base = server.read().getFirst();
         try (LocalRuntime runtime = LocalRuntime.start();
                 ExtensionRegistry parts =
                         new ExtensionRegistry(runtime, new AllowList(List.of(base)), Optional.empty())) {
@@ -173,7 +161,7 @@ public final class RolloutSpeed {
                                             .toList()),
                             System.err::println))
                     .orElseThrow();
-            for (int round = 1; round <= 40; round++) {
+            for (int round = 1; round <= Size.of(40, 1); round++) {
                 Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
                 long begun = System.nanoTime();
                 poll.await(System.err::println);
@@ -195,17 +183,23 @@ public final class RolloutSpeed {
                 }
             }
         } finally {
-            server.destroy();
+            server.close();
         }
     }
 
-    private static void serveHealth() throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 2 * INSTANCES);
-        server.createContext("/", HttpHandlers.of(200, Headers.of(), "{\"version\": 2}"));
-        server.start();
-        System.out.println("http://127.0.0.1:" + server.getAddress().getPort());
-        System.in.transferTo(OutputStream.nullOutputStream());
-        System.exit(0);
+    /// Answers as all instances.
+    static final class HealthServer {
+        private HealthServer() {}
+
+        static void main() {
+            BenchJvm.runAndEnd(() -> {
+                HttpServer server =
+                        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 2 * INSTANCES);
+                server.createContext("/", HttpHandlers.of(200, Headers.of(), "{\"version\": 2}"));
+                server.start();
+                BenchJvm.answer("http://127.0.0.1:" + server.getAddress().getPort());
+                BenchJvm.awaitEnd();
+            });
+        }
     }
 }

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 /// Measures what exactly once, a frequent key and RocksDB cost, as ratios to a plain run of the same count. The
 /// variants take turns, so that changes in the machine's speed affect all of them.
 public final class StreamSpeed {
-    private static final long EVENTS = Long.getLong("hypha.bench.events", 1_000_000_000);
-    private static final int TURNS = Integer.getInteger("hypha.bench.turns", 7);
+    private static final long EVENTS = Long.getLong("hypha.bench.events", Size.of(1_000_000_000, 100_000));
+    private static final int TURNS = Integer.getInteger("hypha.bench.turns", Size.of(7, 1));
     private static final int KEYS = 10_000;
 
     private record Variant(String name, String checkpoint, int hotPercent, List<Double> speeds) {

@@ -45,8 +45,8 @@ final class FaultedCluster implements SoakCluster {
     }
 
     /// Creates a cluster with nodes in this JVM. It is fast and leaves nothing behind.
-    static FaultedCluster inProcess(int nodes, long seed) {
-        TestCluster cluster = TestCluster.start(nodes, ClusterTransport.TCP, seed, new ClusterSetup.None());
+    static FaultedCluster inProcess(int nodes, long seed, ClusterSetup setup) {
+        TestCluster cluster = TestCluster.start(nodes, ClusterTransport.TCP, seed, setup);
         return new FaultedCluster(
                 cluster::client,
                 cluster.workers(),

@@ -1,12 +1,9 @@
 package dev.hypha.testkit.soak;
 
-import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.cluster.ClusterSetup;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine;
@@ -57,9 +54,6 @@ public final class Soak implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    private final CallAudit books = new CallAudit();
-    private final Map<Round.Fault, Integer> done = new EnumMap<>(Round.Fault.class);
-
     /// Created only by picocli.
     Soak() {}
 
@@ -83,41 +77,31 @@ public final class Soak implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("seed " + seed + ", " + nodes + (inProcess ? " nodes in this JVM" : " worker processes"));
         long begun = System.nanoTime();
-        try (SoakCluster cluster =
-                inProcess ? FaultedCluster.inProcess(nodes, seed) : FaultedCluster.ofProcesses(nodes, seed)) {
+        SoakCluster cluster = inProcess
+                ? FaultedCluster.inProcess(nodes, seed, new ClusterSetup.None())
+                : FaultedCluster.ofProcesses(nodes, seed);
+        try (SoakRounds soak = new SoakRounds(cluster, seed, cluster.workers())) {
             for (int number = first; number < first + rounds; number++) {
-                Round round = Round.of(seed, number, cluster.workers());
-                List<String> wrong = run(cluster, round, number);
-                done.merge(round.fault(), 1, Integer::sum);
+                List<String> wrong = soak.run(number);
                 if (!wrong.isEmpty()) {
-                    out.println("round " + number + ", " + round + ": " + wrong.size() + " imbalances; the first:");
+                    out.println("round " + number + ", " + soak.describe(number) + ": " + wrong.size()
+                            + " imbalances; the first:");
                     wrong.stream().limit(SHOWN_MAX).forEach(line -> out.println("  " + line));
                     out.println("again: hypha soak --seed " + seed + " --nodes " + nodes
                             + (inProcess ? " --in-process" : "") + " --first-round " + number + " --rounds 1");
-                    out.println(books);
+                    out.println(soak.calls());
                     out.flush();
                     return 1;
                 }
-                out.printf("round %d: %s; %s%n", number, round, books);
+                out.printf("round %d: %s; %s%n", number, soak.describe(number), soak.calls());
                 out.flush();
             }
+            out.printf(
+                    "balanced: %d rounds in %d s, %s%n",
+                    rounds, (System.nanoTime() - begun) / 1_000_000_000, soak.faults());
+            out.println(soak.calls());
         }
-        out.printf("balanced: %d rounds in %d s, %s%n", rounds, (System.nanoTime() - begun) / 1_000_000_000, done);
-        out.println(books);
         out.flush();
         return 0;
-    }
-
-    private List<String> run(SoakCluster cluster, Round round, int number) throws IOException, InterruptedException {
-        List<String> wrong = new ArrayList<>();
-        Load load = Load.start(cluster.client(), cluster.ledger().name(), seed + number);
-        try {
-            round.run(cluster, TestCluster.CLIENT);
-        } catch (AssertionError | IllegalStateException e) {
-            wrong.add("the cluster does not recover: " + e.getMessage());
-        }
-        List<CallAudit.Line> lines = load.stop();
-        wrong.addAll(books.balance(lines, cluster.ledger().take()));
-        return wrong;
     }
 }

@@ -1,0 +1,31 @@
+package dev.hypha.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/// A folder for the files of one run, which is deleted afterwards.
+///
+/// @param path the folder
+public record TempFolder(Path path) implements AutoCloseable {
+    /// Creates one among the temporary files.
+    public static TempFolder create() throws IOException {
+        return in(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /// Creates one in a folder.
+    public static TempFolder in(Path parent) throws IOException {
+        return new TempFolder(Files.createTempDirectory(parent, "hypha-bench"));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hypha.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs each benchmark once on a tiny input. A benchmark checks its own results, and fails if one is wrong.
+@Timeout(180)
+class BenchmarksTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            calls.CallSpeed hypha netty-codec-vt netty-echo | record of 1 MB
+            files.FileSpeed count-json count-csv filter     | a filter that writes JSON
+            graphs.GraphSpeed                               | LCC
+            graphs.GraphJobSpeed                            | rmat-8
+            GraphCheckpoints FOLDER 8                       | of CPU time
+            GraphProcesses FOLDER rmat-8                    | an iteration
+            StreamSpeed                                     | exactly once on RocksDB
+            FanOut                                          | ratio
+            ClusterGrowth                                   | of a stop
+            DurableSpeed --short                            | submit to result
+            CoordinationSpeed                               | first write after a killed leader
+            ObservationOverhead                             | Processor time of a call
+            """)
+    void itsResultsAreRight(String command, String printed) throws Exception {
+        check("dev.hypha.bench." + command, printed);
+    }
+
+    @Test
+    void theBenchmarksOfJmhRun() throws Exception {
+        check("org.openjdk.jmh.Main -f 0 -wi 0 -i 1 -r 1ms -foe true", "PlacementBenchmark");
+    }
+
+    /// These wait for leases to expire.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RolloutSpeed                          | admitting, running and ending
+            endurance.Endurance --for 20s --seed 1 | all results were right
+            """)
+    void itsResultsAreRightUnderFaults(String command, String printed) throws Exception {
+        check("dev.hypha.bench." + command, printed);
+    }
+
+    private void check(String command, String printed) throws Exception {
+        List<String> words = Stream.of(command.split(" +", -1))
+                .map(word -> word.replace("FOLDER", folder.toString()))
+                .toList();
+        try (ChildJvm jvm = JvmCommand.of(
+                        Class.forName(words.getFirst()),
+                        words.subList(1, words.size()).toArray(String[]::new))
+                .options(
+                        "-D" + Size.TINY + "=true",
+                        "-Djmh.ignoreLock=true",
+                        "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
+                .start()) {
+            assertEquals(0, jvm.awaitExit(), jvm::output);
+            assertTrue(jvm.output().contains(printed), jvm::output);
+        }
+    }
+}
