@@ -1,9 +1,35 @@
 package dev.hypha.stream;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.hypha.stream.internal.state.MemoryState;
 import dev.hypha.stream.spi.StateStore;
+import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 class MemoryStateTest extends StateContract {
+    @Test
+    void keysOfAllLengthsAreInTheOrderOfTheirBytes() {
+        Random random = new Random(1);
+        NavigableSet<byte[]> expected = new TreeSet<>(Arrays::compareUnsigned);
+        try (MemoryState state = new MemoryState()) {
+            for (int each = 0; each < 3000; each++) {
+                byte[] key = new byte[random.nextInt(26)];
+                for (int changed = 0; changed < 2 && key.length > 0; changed++) {
+                    key[random.nextInt(key.length)] = (byte) (127 * random.nextInt(3));
+                }
+                expected.add(key);
+                state.put(key, key);
+            }
+            state.snapshot().forEach((key, _) -> assertArrayEquals(expected.pollFirst(), key));
+        }
+        assertEquals(0, expected.size());
+    }
+
     @Override
     protected StateStore.Factory state() {
         return MemoryState::new;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordAccess {
     private final List<RecordComponent> fields;
     private final MethodHandle constructor;
+    private final MethodHandle ofArray;
     private final MethodHandle[] getters;
 
     /// Gives access to a record class, public or not.
@@ -31,8 +32,8 @@ public final class RecordAccess {
                     fields.stream().<Class<?>>map(RecordComponent::getType).toList();
             constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types))
                     .asFixedArity()
-                    .asType(MethodType.genericMethodType(getters.length))
-                    .asSpreader(Object[].class, getters.length);
+                    .asType(MethodType.genericMethodType(getters.length));
+            ofArray = constructor.asSpreader(Object[].class, getters.length);
             for (int field = 0; field < getters.length; field++) {
                 getters[field] =
                         lookup.unreflect(fields.get(field).getAccessor()).asType(MethodType.genericMethodType(1));
@@ -51,11 +52,9 @@ public final class RecordAccess {
 
     public Object create(@Nullable Object[] values) {
         try {
-            return constructor.invokeExact(values);
-        } catch (RuntimeException | Error e) {
-            throw e;
+            return ofArray.invokeExact(values);
         } catch (Throwable e) {
-            throw new IllegalStateException("the constructor of a record threw a checked exception", e);
+            throw unchecked(e);
         }
     }
 
@@ -71,10 +70,29 @@ public final class RecordAccess {
     public @Nullable Object get(Object record, int field) {
         try {
             return getters[field].invokeExact(record);
-        } catch (RuntimeException | Error e) {
-            throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("the accessor of a record threw a checked exception", e);
+            throw unchecked(e);
         }
+    }
+
+    /// Takes and returns objects.
+    MethodHandle constructor() {
+        return constructor;
+    }
+
+    /// Takes and returns an object.
+    MethodHandle getter(int field) {
+        return getters[field];
+    }
+
+    /// Passes on what a constructor or an accessor has thrown.
+    static RuntimeException unchecked(Throwable thrown) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        return thrown instanceof RuntimeException unchecked
+                ? unchecked
+                : new IllegalStateException(
+                        "the constructor or an accessor of a record threw a checked exception", thrown);
     }
 }

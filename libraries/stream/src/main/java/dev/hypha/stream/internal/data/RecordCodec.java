@@ -24,6 +24,7 @@ final class RecordCodec implements Codec {
     private final Codec[] codecs;
     private final boolean[] primitive;
     private final int fingerprint;
+    private final FieldChain chain;
 
     RecordCodec(JavaType type, int depth) {
         access = new RecordAccess(type.getRawClass());
@@ -38,44 +39,29 @@ final class RecordCodec implements Codec {
             primitive[field] = part.isPrimitive();
             positions.put(names.get(field), field);
         }
+        chain = new FieldChain(access, codecs, primitive);
     }
 
     @Override
     public void write(Object value, ByteWriter out) {
-        out.fixed(fingerprint);
-        for (int field = 0; field < codecs.length; field++) {
-            Object part = access.get(value, field);
-            if (!primitive[field]) {
-                out.flag(part != null);
-            }
-            if (part != null) {
-                codecs[field].write(part, out);
-            }
-        }
+        chain.write(value, out.fixed(fingerprint));
     }
 
     @Override
     public Object read(ByteReader in) {
         int written = in.fixed();
-        @Nullable Object[] values = new Object[codecs.length];
         if (written == fingerprint) {
-            for (int field = 0; field < codecs.length; field++) {
-                values[field] = read(field, in);
-            }
-        } else {
-            for (int field = 0; field < codecs.length; field++) {
-                values[field] = empty(access.fields().get(field).getType());
-            }
-            for (String name : in.layout(written)) {
-                int field = Codecs.named(positions, name);
-                values[field] = read(field, in);
-            }
+            return chain.read(in);
+        }
+        @Nullable Object[] values = new Object[codecs.length];
+        for (int field = 0; field < codecs.length; field++) {
+            values[field] = empty(access.fields().get(field).getType());
+        }
+        for (String name : in.layout(written)) {
+            int field = Codecs.named(positions, name);
+            values[field] = FieldChain.readField(codecs[field], primitive[field], in);
         }
         return access.create(values);
-    }
-
-    private @Nullable Object read(int field, ByteReader in) {
-        return primitive[field] || in.flag() ? codecs[field].read(in) : null;
     }
 
     private static @Nullable Object empty(Class<?> type) {

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Used by the worker's thread.
 final class ReadAhead<T> {
     /// A smaller backlog is not worth other threads.
-    static final int BACKLOG_MIN = 4 << 20;
+    private static final int BACKLOG_MIN = 4 << 20;
 
     private static final int PART_BYTES = 3 << 16;
 

@@ -7,7 +7,6 @@ import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.data.Copies;
 import dev.hypha.stream.internal.data.Shape;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -86,12 +85,11 @@ public final class ProcessOperator extends KeyedOperator {
             keep(mail);
             return;
         }
-        Map<ByteBuffer, KeyContext> byKey = new HashMap<>();
+        Map<KeyBytes, KeyContext> byKey = new HashMap<>();
         for (ByteReader in : mail) {
             while (in.hasMore()) {
                 byte[] key = in.block();
-                KeyContext current =
-                        byKey.computeIfAbsent(ByteBuffer.wrap(key), _ -> new KeyContext(key, Long.MAX_VALUE));
+                KeyContext current = byKey.computeIfAbsent(new KeyBytes(key), _ -> new KeyContext(key, Long.MAX_VALUE));
                 current.moveTo(in.number());
                 definition.function.onEvent(definition.events.read(in), current);
             }

@@ -3,12 +3,10 @@ package dev.hypha.stream.internal.operator;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// The sessions of the latest mail, merged on the heap. Each event extends its session, and to change a stored one
 /// takes five operations of the store; so a session stays here until it ends, or until a checkpoint needs it.
@@ -23,36 +21,6 @@ final class RecentSessions {
     @FunctionalInterface
     interface Store {
         void add(byte[] key, long start, long end, byte[] accumulator);
-    }
-
-    /// Comparable, so that keys with the same hash are still found quickly.
-    private static final class Key implements Comparable<Key> {
-        final byte[] bytes;
-        private final int hash;
-
-        Key(byte[] bytes) {
-            this.bytes = bytes;
-            int mixed = 0;
-            for (byte each : bytes) { // Arrays.hashCode gives many small numbers the same hash
-                mixed = (mixed + each) * 0x9E3779B9;
-            }
-            this.hash = mixed;
-        }
-
-        @Override
-        public int compareTo(Key other) {
-            return Arrays.compare(bytes, other.bytes);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key key && Arrays.equals(bytes, key.bytes);
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
     }
 
     private static final class Recent {
@@ -70,7 +38,7 @@ final class RecentSessions {
     private final Cells cells;
     private final Store store;
     private final ByteWriter scratch = new ByteWriter();
-    private final Map<Key, List<Recent>> byKey = new LinkedHashMap<>();
+    private final Map<KeyBytes, List<Recent>> byKey = new LinkedHashMap<>();
     private int slots;
     private long bytes;
 
@@ -89,7 +57,7 @@ final class RecentSessions {
         if (slots == SESSIONS_MAX || bytes >= BYTES_MAX) {
             storeAll();
         }
-        List<Recent> sessions = byKey.computeIfAbsent(new Key(key), _ -> new ArrayList<>(2));
+        List<Recent> sessions = byKey.computeIfAbsent(new KeyBytes(key), _ -> new ArrayList<>(2));
         Recent session = overlapping(sessions, key, start, end);
         session.start = Math.min(session.start, start);
         session.end = Math.max(session.end, end);
@@ -139,7 +107,7 @@ final class RecentSessions {
 
     /// Stores the sessions of a key that begin before a time, and returns whether there were any.
     boolean storeBeginningBefore(byte[] key, long time) {
-        List<Recent> sessions = byKey.get(new Key(key));
+        List<Recent> sessions = byKey.get(new KeyBytes(key));
         return sessions != null && storeIf(key, sessions, session -> session.start < time);
     }
 

@@ -37,7 +37,7 @@ final class SessionOperator extends KeyedOperator {
     private final ByteWriter scratch = new ByteWriter();
     /// The latest session of the most recent keys. Each extension of a session leaves a deleted entry, and a search in
     /// RocksDB would pass them all.
-    private final SequencedMap<ByteBuffer, Span> latest = new LinkedHashMap<>();
+    private final SequencedMap<KeyBytes, Span> latest = new LinkedHashMap<>();
 
     SessionOperator(StepContext context, Aggregation aggregation, long gap) {
         super(context);
@@ -112,7 +112,7 @@ final class SessionOperator extends KeyedOperator {
     private void store(byte[] key, long from, long to) {
         long start = from;
         long end = to;
-        Span known = latest.remove(ByteBuffer.wrap(key));
+        Span known = latest.remove(new KeyBytes(key));
         boolean isLatest = known != null && from >= known.start;
         // Sessions are stored by their ends, and one that ends at this start does not overlap it.
         Optional<Session> next = isLatest
@@ -132,7 +132,7 @@ final class SessionOperator extends KeyedOperator {
             next = isLatest ? Optional.empty() : firstEndingAfter(key, other.end);
         }
         if (next.isEmpty()) {
-            latest.put(ByteBuffer.wrap(key), new Span(start, end));
+            latest.put(new KeyBytes(key), new Span(start, end));
             if (latest.size() > LATEST_MAX) {
                 latest.pollFirstEntry();
             }
@@ -187,7 +187,7 @@ final class SessionOperator extends KeyedOperator {
             Session session =
                     Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
             context.store().delete(stored);
-            latest.remove(ByteBuffer.wrap(key), new Span(session.start, session.end));
+            latest.remove(new KeyBytes(key), new Span(session.start, session.end));
             begin();
             merge(session);
             Object decoded = aggregation.key().codec().read(new ByteReader(key));

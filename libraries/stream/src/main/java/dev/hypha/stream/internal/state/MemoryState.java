@@ -1,6 +1,9 @@
 package dev.hypha.stream.internal.state;
 
 import dev.hypha.stream.spi.StateStore;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,7 +13,26 @@ import java.util.stream.IntStream;
 
 /// A worker's state on the heap.
 public final class MemoryState implements StateStore {
-    private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(MemoryState::compare);
+
+    /// As `Arrays.compareUnsigned`, whose set-up takes longer than comparing a short key.
+    private static int compare(byte[] one, byte[] other) {
+        int common = Math.min(one.length, other.length);
+        if (common < Long.BYTES) {
+            return Arrays.compareUnsigned(one, other);
+        }
+        for (int at = 0; at < common; at += Long.BYTES) {
+            int from = Math.min(at, common - Long.BYTES);
+            long first = (long) WORDS.get(one, from);
+            long second = (long) WORDS.get(other, from);
+            if (first != second) {
+                return Long.compareUnsigned(first, second);
+            }
+        }
+        return one.length - other.length;
+    }
 
     @Override
     public Optional<byte[]> get(byte[] key) {

@@ -126,7 +126,11 @@ final class JsonScanner {
             at = end + 1;
             return true;
         }
-        return takeEncodedText();
+        StringBuilder text = new StringBuilder();
+        at = start;
+        boolean isTaken = takeRestOfText(text);
+        decoded = text.toString();
+        return isTaken;
     }
 
     /// The position of the next byte that is no letter of a text by itself. It may be beyond the end.
@@ -154,44 +158,53 @@ final class JsonScanner {
         return next;
     }
 
-    private boolean takeEncodedText() {
-        StringBuilder text = new StringBuilder();
+    /// Takes a text after its first quote.
+    ///
+    /// @param text null if its letters are not needed
+    private boolean takeRestOfText(@Nullable StringBuilder text) {
         while (true) {
-            end = at;
-            while (end < to && (bytes[end] < 0 || bytes[end] >= ' ') && bytes[end] != '"' && bytes[end] != '\\') {
-                end++;
+            end = plainEnd(at);
+            boolean isAscii = end >= to || bytes[end] >= 0;
+            while (end < to && bytes[end] < 0) {
+                end = plainEnd(end + 1);
             }
-            String part = new String(bytes, at, end - at, UTF_8);
-            text.append(part);
-            at = end;
-            if (part.indexOf('\uFFFD') >= 0) {
+            if (end >= to) {
                 return false;
-            } else if (takeAny('"', '"')) {
-                decoded = text.toString();
+            } else if (text != null || !isAscii) {
+                String part = new String(bytes, at, end - at, UTF_8);
+                if (part.indexOf('\uFFFD') >= 0) {
+                    return false;
+                } else if (text != null) {
+                    text.append(part);
+                }
+            }
+            at = end + 1;
+            if (bytes[end] == '"') {
                 return true;
-            } else if (!takeAny('\\', '\\') || !takeEscape(text)) {
+            }
+            int letter = bytes[end] == '\\' ? takeEscape() : -1;
+            if (letter < 0) {
                 return false;
+            } else if (text != null) {
+                text.append((char) letter);
             }
         }
     }
 
-    private boolean takeEscape(StringBuilder text) {
+    /// Returns the letter, or -1.
+    private int takeEscape() {
         if (takeAny('u', 'u')) {
             int letter = 0;
             for (int digits = 0; digits < 4; digits++, at++) {
                 if (at == to || !HexFormat.isHexDigit(bytes[at] & 0xFF)) {
-                    return false;
+                    return -1;
                 }
                 letter = 16 * letter + HexFormat.fromHexDigit(bytes[at]);
             }
-            text.append((char) letter);
-            return true;
+            return letter;
         }
         int escape = at < to ? ESCAPES.indexOf(bytes[at++] & 0xFF) : -1;
-        if (escape >= 0) {
-            text.append(ESCAPED.charAt(escape));
-        }
-        return escape >= 0;
+        return escape < 0 ? -1 : ESCAPED.charAt(escape);
     }
 
     /// The last text.
@@ -201,7 +214,10 @@ final class JsonScanner {
 
     boolean skipValue(int depth) {
         int first = peek();
-        if (first != '{' && first != '[') {
+        if (first == '"') {
+            at++;
+            return takeRestOfText(null);
+        } else if (first != '{' && first != '[') {
             return first == 'n' ? take(NULL) : takeScalar();
         }
         at++;

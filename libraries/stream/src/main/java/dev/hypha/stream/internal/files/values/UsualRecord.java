@@ -106,7 +106,7 @@ final class UsualRecord implements UsualJson.Reader {
                         ? access.createOrNull(values)
                         : null;
             } else if (gap.field == IGNORED) {
-                if (!skipValue(in)) {
+                if (!in.skipValue(0)) {
                     return null;
                 }
             } else {
@@ -149,15 +149,6 @@ final class UsualRecord implements UsualJson.Reader {
             }
         }
         return found;
-    }
-
-    private static boolean skipValue(JsonScanner in) {
-        int end = in.bytes[in.at] == '"' ? in.plainEnd(in.at + 1) : in.to;
-        if (end < in.to && in.bytes[end] == '"') {
-            in.at = end + 1;
-            return true;
-        }
-        return in.skipValue(0);
     }
 
     private @Nullable Object readValue(Gap gap, JsonScanner in) {
