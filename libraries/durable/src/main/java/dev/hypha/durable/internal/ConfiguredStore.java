@@ -21,7 +21,7 @@ final class ConfiguredStore {
     private volatile @Nullable DurableStore store;
     private volatile boolean closed;
 
-    /// @param opened is told the id of the store, once
+    /// @param opened receives the id of the store, once
     ConfiguredStore(Supplier<Database> database, Consumer<String> opened) {
         this.database = database;
         this.opened = opened;

@@ -23,7 +23,7 @@ final class StoredCall<R> implements Submitted<R> {
     private final Call<R> call;
     private final Consumer<Outcome.Failed<R>> onFailure;
 
-    /// @param onFailure is told of each failure that is returned
+    /// @param onFailure receives each failure that is returned
     StoredCall(Requester requester, long seq, String id, Call<R> call, Consumer<Outcome.Failed<R>> onFailure) {
         this.requester = requester;
         this.seq = seq;

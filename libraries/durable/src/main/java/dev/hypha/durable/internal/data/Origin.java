@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// Where a call comes from.
 ///
-/// @param node is told when the call has ended, because it may wait for it; empty for an occurrence of a schedule
+/// @param node gets a message when the call has ended, because it may wait for it; empty for an occurrence of a
+///     schedule
 /// @param callers the URIs of the identities on whose behalf it runs
 /// @param trace the span in which it was submitted
 public record Origin(String node, List<String> callers, Optional<TraceContext> trace) {

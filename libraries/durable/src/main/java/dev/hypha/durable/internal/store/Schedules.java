@@ -93,7 +93,7 @@ public final class Schedules {
 
     /// Submits one call for each schedule that is due and whose last run has ended.
     ///
-    /// @param damage is told of each schedule that cannot be read
+    /// @param damage receives the error of each schedule that cannot be read
     /// @return the number of calls
     public int fire(Consumer<DurableException> damage) {
         int fired = 0;

@@ -36,7 +36,7 @@ final class LeaseKeeper {
     }
 
     /// @param lapsed stops all runs
-    /// @param valid is told when calls may be claimed again
+    /// @param valid runs when calls may be claimed again
     LeaseKeeper(WorkerContext context, Runnable lapsed, Runnable valid) {
         this.context = context;
         this.lapsed = lapsed;
