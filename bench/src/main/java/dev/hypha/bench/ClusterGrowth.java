@@ -7,9 +7,11 @@ import dev.hypha.NodeInfo;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.membership.MembershipOptions;
+import io.netty.util.internal.PlatformDependent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +36,7 @@ public final class ClusterGrowth {
                 "s to form",
                 "descriptors a node",
                 "threads a node",
-                "MB of heap a node",
+                "MB a node, heap and buffers",
                 "% of a core a node, idle",
                 "s until all know of a kill",
                 "of a stop");
@@ -176,12 +178,17 @@ public final class ClusterGrowth {
                             ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
                                     .getOpenFileDescriptorCount(),
                             ManagementFactory.getThreadMXBean().getThreadCount(),
-                            (double) ManagementFactory.getMemoryMXBean()
-                                            .getHeapMemoryUsage()
-                                            .getUsed()
-                                    / 1e6);
+                            (double) bytes() / 1e6);
                 }
             }
+        }
+
+        private static long bytes() {
+            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
+                    + Math.max(0, PlatformDependent.usedDirectMemory())
+                    + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                            .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                            .sum();
         }
 
         /// Whether a node can call so many workers, and takes all others for dead.

@@ -30,6 +30,7 @@ final class BatchWriter extends FrameWriter {
     private final int chunkBytes;
     private int messageBytesMax;
     private int referenceMin = REFERENCE_MIN;
+    private volatile boolean keepsBuffer = true;
 
     private ByteBuf batch = Unpooled.EMPTY_BUFFER;
     /// The position before which all bytes are sealed.
@@ -63,6 +64,13 @@ final class BatchWriter extends FrameWriter {
     /// Sets whether the next frames should, if possible, all lie in [#buffer], for a thread that writes directly.
     void gather(boolean together) {
         referenceMin = together ? DIRECT_REFERENCE_MIN : REFERENCE_MIN;
+    }
+
+    /// Sets whether [#reuse] keeps the buffer or releases it. Called from any thread.
+    void keepBuffer(boolean keep) {
+        if (keepsBuffer != keep) {
+            keepsBuffer = keep;
+        }
     }
 
     /// Encodes a frame.
@@ -326,7 +334,7 @@ final class BatchWriter extends FrameWriter {
     /// Reuses the buffer from its start if all of it has been sent.
     void reuse() {
         if (mark == buffer().position() && batch.refCnt() == 1) {
-            if (batch.capacity() > BATCH_BYTES) {
+            if (batch.capacity() > BATCH_BYTES || !keepsBuffer) {
                 releaseBatch();
             } else {
                 mark = 0;

@@ -149,7 +149,17 @@ final class FrameConnection implements Connection, FrameParser.Sink {
         }
         int frames = framesRead;
         framesRead = 0;
+        releaseBuffersIfQuiet();
         writes.readComplete(frames);
+    }
+
+    /// A node has connections to all others, and most of them are quiet. Their buffers would take 0.6 MB for each peer.
+    private void releaseBuffersIfQuiet() {
+        boolean quiet = liveness.isQuiet();
+        writer.keepBuffer(!quiet);
+        if (quiet) {
+            parser.releaseIfEmpty();
+        }
     }
 
     /// Handles a TLS failure before the handshake of the protocol. Passes the reason to the thread that waits for

@@ -333,6 +333,15 @@ final class FrameParser {
         sink.onFrame(frame);
     }
 
+    /// Releases the receive buffer if nothing in it is needed. Must not be called from within [#parse].
+    void releaseIfEmpty() {
+        ByteBuf current = buffer;
+        if (current != null && lent == null && !current.isReadable() && current.refCnt() == 1) {
+            buffer = null;
+            current.release();
+        }
+    }
+
     /// Stops delivering frames. May be called from within [Sink#onFrame].
     void stop() {
         stopped = true;

@@ -6,11 +6,14 @@ import dev.hypha.transport.TransportOptions;
 /// Detects a peer that has disappeared without a farewell. It counts intervals without a byte, so that reading does not
 /// need the time.
 final class Liveness {
+    /// More reads than this in an interval are not only pings and gossip.
+    private static final int QUIET_READS_MAX = 16;
+
     private final Link link;
     private final TransportOptions options;
     private final Runnable ping;
     private final Runnable silent;
-    private boolean heard;
+    private int reads;
     private boolean stopped;
     private int missed;
 
@@ -26,7 +29,14 @@ final class Liveness {
     }
 
     void heard() {
-        heard = true;
+        if (isQuiet()) {
+            reads++;
+        }
+    }
+
+    /// Whether little has arrived in this interval so far.
+    boolean isQuiet() {
+        return reads <= QUIET_READS_MAX;
     }
 
     void stop() {
@@ -37,8 +47,8 @@ final class Liveness {
         if (stopped) {
             return;
         }
-        missed = heard ? 0 : missed + 1;
-        heard = false;
+        missed = reads > 0 ? 0 : missed + 1;
+        reads = 0;
         if (missed > options.pingsMissedMax()) {
             silent.run();
             return;

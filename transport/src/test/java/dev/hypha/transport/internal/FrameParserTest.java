@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -216,6 +217,9 @@ class FrameParserTest {
                 } else {
                     parser.receive(rest.readSlice(length));
                 }
+                if (random.nextBoolean()) {
+                    parser.releaseIfEmpty();
+                }
             }
         } finally {
             parser.close();
@@ -224,6 +228,30 @@ class FrameParserTest {
         assertEquals(
                 collector.started, collector.seen.stream().mapToLong(Seen::size).sum());
         return collector.seen;
+    }
+
+    @Test
+    void aQuietConnectionHoldsNoBuffersBetweenFrames() {
+        BufferPool pool = new BufferPool(1 << 20);
+        BatchWriter writer = new BatchWriter(pool, NO_VALUES, 4096);
+        writer.keepBuffer(false);
+        Collector collector = new Collector(new Random(1));
+        FrameParser parser = new FrameParser(pool, NO_VALUES, MESSAGE_BYTES_MAX, new Traffic(), collector);
+
+        writer.encode(ControlLaneFrame.signal(FrameType.PING, 7), FrameLayout.LANE_CONTROL);
+        writer.seal();
+        ByteBuf ping = Objects.requireNonNull(writer.pollSealed());
+        parser.receive(ping.readSlice(5));
+        parser.releaseIfEmpty();
+        assertEquals(0, pool.unusedBytes(), "a part of a frame has arrived");
+
+        parser.receive(ping);
+        ping.release();
+        collector.kept.forEach(RetainedBody::close);
+        parser.releaseIfEmpty();
+        writer.reuse();
+        assertEquals(List.of(7L), collector.seen.stream().map(Seen::id).toList());
+        assertEquals(FrameParser.BUFFER_BYTES + BatchWriter.BATCH_BYTES, pool.unusedBytes());
     }
 
     @ParameterizedTest
