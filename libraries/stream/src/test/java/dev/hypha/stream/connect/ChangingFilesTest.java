@@ -141,6 +141,19 @@ class ChangingFilesTest {
     }
 
     @Test
+    void anEditRightAfterAnUploadRepeatsNothing() throws IOException {
+        write("a", lines(0, 1000));
+        readers.drain();
+        write("a", lines(0, 500));
+        readers.round();
+        Path file = write("a", lines(0, 1010));
+        readers.drain();
+        Files.writeString(file, Files.readString(file).replace(lines(5, 6).getFirst() + "\n", ""));
+        assertEachOnce(1010);
+        assertContains("was edited above", readers.warnings);
+    }
+
+    @Test
     void anEditOfTheLastLinesCountsAsOneBrokenLine() throws IOException {
         write("a", lines(0, 1000));
         readers.drain();

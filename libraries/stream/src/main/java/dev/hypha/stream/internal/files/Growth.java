@@ -31,6 +31,11 @@ final class Growth {
         return seen;
     }
 
+    /// Whether the last scan has asked about the file with this key.
+    boolean isFollowing(Object key) {
+        return earlier.containsKey(key);
+    }
+
     /// Whether nobody has asked about a file in this scan or the last.
     boolean isFirstSight(FileStat file) {
         boolean isFirst = !earlier.containsKey(file.key()) && !current.containsKey(file.key());

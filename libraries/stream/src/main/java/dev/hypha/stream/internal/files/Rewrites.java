@@ -30,20 +30,24 @@ final class Rewrites {
         this.follows = follows;
     }
 
-    /// Returns nothing if the file is to be read as a new one.
-    Optional<Start> decide(FileStat seen, OpenFile file, Head<?> head, Mark known, long now) throws IOException {
-        Optional<Start> start = choose(seen, file, head, known, now);
-        if (!(start.orElse(null) instanceof Start.Later)) {
-            searches.remove(seen.key());
-        }
-        return start;
+    /// Forgets the files that no longer wait. Called after [Growth#beginScan].
+    void beginScan() {
+        searches.keySet().removeIf(key -> !growth.isFollowing(key));
     }
 
-    private Optional<Start> choose(FileStat seen, OpenFile file, Head<?> head, Mark known, long now)
-            throws IOException {
+    /// Returns nothing if the file is to be read as a new one.
+    Optional<Start> decide(FileStat seen, OpenFile file, Head<?> head, Mark known, long now) throws IOException {
         long size = file.size();
-        Search last = searches.get(seen.key());
-        if (!known.isShort() && (last == null || (last.size != size && now - last.at >= SEARCH_MILLIS))) {
+        int early = Mark.earlyOf(head, file, size);
+        boolean isComparable = early != 0 && known.details().early() != 0;
+        boolean isSame = isComparable && early == known.details().early();
+        boolean isShorter = size < known.offset();
+        boolean waits = follows
+                && (isSame && isShorter
+                        ? !growth.isSilent(seen, UPLOAD_MILLIS)
+                        : (isSame || (isShorter && !isComparable)) && !growth.hasSettled(seen));
+        // Only a file that waits may skip the search: any other verdict is final.
+        if (!known.isShort() && (!waits || isSearchDue(seen, size, now))) {
             searches.put(seen.key(), new Search(size, now));
             OptionalLong moved = search(file, head, known);
             if (moved.isPresent()) {
@@ -53,21 +57,13 @@ final class Rewrites {
                 return Optional.of(new Start.At(Mark.at(head, seen.id(), file, moved.getAsLong())));
             }
         }
-        int early = Mark.earlyOf(head, file, size);
-        boolean isComparable = early != 0 && known.details().early() != 0;
-        boolean isSame = isComparable && early == known.details().early();
-        boolean isShorter = size < known.offset();
-        Start waiting = new Start.Later("begins like its earlier version, and may still be on its way");
-        if (!isSame) {
-            if (follows && isShorter && !isComparable && !growth.hasSettled(seen)) {
-                return Optional.of(waiting);
-            }
+        if (waits) {
+            return Optional.of(new Start.Later("begins like its earlier version, and may still be on its way"));
+        } else if (!isSame) {
             if (known.details().goneHours() > 0) { // of a fresh mark, the tracker warns unless a copy claims it
                 warnings.warn(seen.name() + " begins like an earlier file of that name, and is read as a new one");
             }
             return Optional.empty();
-        } else if (follows && (isShorter ? !growth.isSilent(seen, UPLOAD_MILLIS) : !growth.hasSettled(seen))) {
-            return Optional.of(waiting);
         } else if (isShorter) {
             warnings.warn(seen.name() + " is a shorter version of a file that was read up to byte " + known.offset()
                     + ", and is not read until it is as long; give it another name to read all its lines");
@@ -79,6 +75,11 @@ final class Rewrites {
                         Optional.of(
                                 "it was edited near byte " + known.offset()
                                         + ", up to which it had been read, so the job cannot know which lines are new; undo that edit, or give it another name to read all its lines again")));
+    }
+
+    private boolean isSearchDue(FileStat seen, long size, long now) {
+        Search last = searches.get(seen.key());
+        return last == null || (last.size != size && now - last.at >= SEARCH_MILLIS);
     }
 
     /// The start of a line before which the file has the marked bytes; of several, the nearest to the mark.

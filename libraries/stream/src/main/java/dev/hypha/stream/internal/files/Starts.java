@@ -40,6 +40,7 @@ final class Starts {
     void beginScan(long time) {
         now = time;
         growth.beginScan(time);
+        rewrites.beginScan();
     }
 
     /// Returns nothing if a later pass decides.
