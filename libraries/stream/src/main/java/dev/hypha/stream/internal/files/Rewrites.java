@@ -43,7 +43,7 @@ final class Rewrites {
         boolean isSame = isComparable && early == known.details().early();
         boolean isShorter = size < known.offset();
         boolean waits = follows
-                && (isSame && isShorter
+                && ((isSame && isShorter)
                         ? !growth.isSilent(seen, UPLOAD_MILLIS)
                         : (isSame || (isShorter && !isComparable)) && !growth.hasSettled(seen));
         // Only a file that waits may skip the search: any other verdict is final.
