@@ -16,7 +16,15 @@ class BomTest {
     private static final Path ROOT = Path.of("..");
     /// Programs and gates of this build, which nobody depends on.
     private static final Set<String> NOT_FOR_USE = Set.of(
-            "build-compiler", "fuzz", "samples", "system-tests", "distribution", "bench", "compatibility", "bom");
+            "build-compiler",
+            "fuzz",
+            "samples",
+            "system-tests",
+            "distribution",
+            "bench",
+            "peers",
+            "compatibility",
+            "bom");
 
     @Test
     void listsEveryModuleThatProgramsCanUse() throws IOException {

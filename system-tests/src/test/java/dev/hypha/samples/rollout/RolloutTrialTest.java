@@ -36,6 +36,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +64,8 @@ class RolloutTrialTest {
     private Path root;
     private Path folder;
 
+    private final List<String> missedLimits = new ArrayList<>();
+
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         root = temporary;
@@ -83,6 +86,14 @@ class RolloutTrialTest {
     void freshFolder() throws Exception {
         folder = Files.createTempDirectory(root, "test");
         String unusedDriver = driver();
+    }
+
+    /// A scenario that stopped at a missed limit would leave its plan with the tenant's lock, and fail all later ones.
+    @AfterEach
+    void limitsWereKept() {
+        List<String> missed = List.copyOf(missedLimits);
+        missedLimits.clear();
+        assertEquals(List.of(), missed, "these took too long");
     }
 
     @AfterAll
@@ -139,11 +150,13 @@ class RolloutTrialTest {
         assertEquals(expected, status.plan().state(), status::toString);
     }
 
-    private static void limit(String what, long since, int seconds) {
+    private void limit(String what, long since, int seconds) {
         double took = (System.nanoTime() - since) / 1e9;
         if (FULL) {
             System.out.printf(Locale.ROOT, "trial: seconds until %s: %.2f (limit %d)%n", what, took, seconds);
-            assertTrue(took <= seconds, what);
+            if (took > seconds) {
+                missedLimits.add(what);
+            }
         }
     }
 
