@@ -49,7 +49,7 @@ class ArchitectureTest {
 
             # Whoever starts a node connects it to the log, to beans and to telemetry.
             core.internal.logback.TaskLogAppender: cli spring-boot-starter
-            core.internal.hosting.FunctionInterceptor: spring-boot-starter
+            core.internal.hosting: spring-boot-starter
             observability.internal.GlobalTelemetry: spring-boot-starter
 
             # The contract of consensus engines applies commands to the real state machine.

@@ -4,6 +4,7 @@ import dev.hypha.Cancellation;
 import dev.hypha.spi.internal.NodeThread;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.security.cert.CertPathValidatorException.Reason;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
@@ -87,13 +88,15 @@ abstract class Lifecycle implements Cancellation {
     static final int NOTIFYING = 1 << 26;
     /// The failure of this detached call is logged.
     static final int WARNED = 1 << 27;
+    /// The stop has sent its interrupt, and no other one follows.
+    static final int INTERRUPTED = 1 << 28;
 
     /// The children are being cancelled, for any reason.
     private static final int ANY_STOPPING = CANCELLING | EXPIRING | MOVING;
     /// The call must stop, for any reason.
     static final int ANY_STOPPED = CANCELLED | EXPIRED | MOVED;
 
-    private static final long LISTENERS_LOOK_NANOS = 200_000;
+    static final long STOP_LOOK_NANOS = 200_000;
 
     private static final VarHandle STATE;
 
@@ -195,7 +198,7 @@ abstract class Lifecycle implements Cancellation {
     /// @return true
     private boolean awaitListeners() {
         while (has(NOTIFYING) && !CancelListeners.isCurrent() && !NodeThread.isCurrent()) {
-            LockSupport.parkNanos(LISTENERS_LOOK_NANOS);
+            LockSupport.parkNanos(STOP_LOOK_NANOS);
         }
         return true;
     }

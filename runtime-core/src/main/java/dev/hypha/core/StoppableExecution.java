@@ -1,15 +1,20 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.hosting.InterruptibleCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// How a call that runs or waits on this node ends before its function returns: it is cancelled, expires, moves, is
 /// evicted, given back or refused. If its function does not stop, it is abandoned. In all cases its slot and its
 /// resources are given back once.
-abstract class StoppableExecution extends ObservedExecution {
+abstract class StoppableExecution extends ObservedExecution implements InterruptibleCall {
+    /// Longer than the listeners of a call may delay its interrupt.
+    private static final Duration INTERRUPT_WAIT_MAX = Duration.ofSeconds(2);
+
     /// The thread that runs the function. Written before [#STARTED] is set, and read only after that bit was seen.
     private @Nullable Thread thread;
 
@@ -151,7 +156,21 @@ abstract class StoppableExecution extends ObservedExecution {
         if (running != null && !has(ENDED | INLINE)) {
             running.interrupt();
         }
+        setBits(INTERRUPTED);
         var unusedTimer = node.timers().afterMillis(node.options().cancelGraceMillis(), this::abandon);
+    }
+
+    @Override
+    public final boolean takeInterrupt() {
+        boolean interrupted = false;
+        long end = System.nanoTime() + INTERRUPT_WAIT_MAX.toNanos();
+        while (Thread.currentThread().equals(thread)
+                && !has(INTERRUPTED | ENDED | INLINE)
+                && System.nanoTime() - end < 0) {
+            interrupted |= Thread.interrupted();
+            LockSupport.parkNanos(STOP_LOOK_NANOS);
+        }
+        return Thread.interrupted() || interrupted;
     }
 
     /// Takes a waiting call out of its queue without ending it. It gives back its slot and its resources.

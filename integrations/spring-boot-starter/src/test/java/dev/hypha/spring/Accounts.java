@@ -68,6 +68,30 @@ class Accounts {
         debitAndCatch();
     }
 
+    @Transactional
+    @DistributedFunction
+    void keepsTheInterrupt() {
+        debitAndCatch();
+        Thread.currentThread().interrupt();
+    }
+
+    @Transactional
+    @DistributedFunction
+    void keepsTheInterruptAndThrows() {
+        keepsTheInterrupt();
+        throw new IllegalStateException("interrupted");
+    }
+
+    /// Sees the request before the interrupt has arrived.
+    @Transactional
+    @DistributedFunction
+    void polls() {
+        debit();
+        while (!TaskContext.current().cancellation().isRequested()) {
+            Thread.onSpinWait();
+        }
+    }
+
     @Async
     @Transactional
     @DistributedFunction

@@ -107,6 +107,9 @@ class StoppedTransactionTest {
                 AccountsCalls.waits(),
                 AccountsCalls.joins(),
                 AccountsCalls.catches(),
+                AccountsCalls.keepsTheInterrupt(),
+                AccountsCalls.keepsTheInterruptAndThrows(),
+                AccountsCalls.polls(),
                 AccountsCalls.catchesOnAnExecutor(),
                 AccountsCalls.catchesInATemplate(),
                 AccountsCalls.hidesTheRollback());
@@ -118,6 +121,7 @@ class StoppedTransactionTest {
         try (Warnings log = new Warnings()) {
             assertCancelLeaves(List.of(), application, call);
             assertFalse(log.text().contains("overridden"), log.text());
+            assertFalse(log.text().contains("marked as broken"), log.text());
         }
     }
 

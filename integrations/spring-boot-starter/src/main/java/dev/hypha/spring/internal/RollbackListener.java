@@ -1,6 +1,7 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.TaskContext;
+import dev.hypha.core.internal.hosting.InterruptibleCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
@@ -14,8 +15,14 @@ import org.springframework.transaction.TransactionExecutionListener;
 final class RollbackListener implements TransactionExecutionListener {
     /// Transactions that began after their function had received its interrupt. They may commit, so that a function
     /// can record that it was stopped.
-    private final Set<TransactionExecution> cleanUps =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Set<TransactionExecution> cleanUps = weakSet();
+
+    /// Transactions that end while the interrupt of their thread is put aside. It would close the connection.
+    private final Set<TransactionExecution> interrupted = weakSet();
+
+    private static Set<TransactionExecution> weakSet() {
+        return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    }
 
     /// Whether this thread works for a call that is asked to stop. The deadline counts before the node's timer has
     /// noticed it, because the call's children may time out first.
@@ -44,6 +51,7 @@ final class RollbackListener implements TransactionExecutionListener {
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         if (!writesForACall(transaction)) {
+            putInterruptAside(transaction);
             return;
         }
         boolean mayCommit = callIsStopped()
@@ -52,13 +60,20 @@ final class RollbackListener implements TransactionExecutionListener {
                         || RunningCall.CURRENT.get().commits().begin(transaction);
         if (!mayCommit) {
             markRolledBack();
+            putInterruptAside(transaction); // Spring does not call beforeRollback after this exception
             throw RunningCall.rollbackException();
         }
     }
 
     @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        putInterruptAside(transaction);
+    }
+
+    @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
         endCommit(transaction);
+        restoreInterrupt(transaction);
     }
 
     @Override
@@ -66,6 +81,19 @@ final class RollbackListener implements TransactionExecutionListener {
         endCommit(transaction);
         if (writesForACall(transaction) && callIsStopped()) {
             markRolledBack();
+        }
+        restoreInterrupt(transaction);
+    }
+
+    private void putInterruptAside(TransactionExecution transaction) {
+        if (callIsStopped() && TaskContext.current() instanceof InterruptibleCall call && call.takeInterrupt()) {
+            interrupted.add(transaction);
+        }
+    }
+
+    private void restoreInterrupt(TransactionExecution transaction) {
+        if (callIsStopped() && interrupted.remove(transaction)) {
+            Thread.currentThread().interrupt();
         }
     }
 
