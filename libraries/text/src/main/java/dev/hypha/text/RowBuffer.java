@@ -14,6 +14,12 @@ final class RowBuffer {
     /// is never closed, would be read completely into memory.
     private static final int ROW_MAX = 1 << 28;
 
+    /// So many digits always fit into a long.
+    static final int DIGITS_MAX = 18;
+
+    /// Two numbers, their separator and a line end.
+    private static final int PAIR_MAX = 2 * DIGITS_MAX + 3;
+
     private static final int OPENING_MAX = 200;
     /// What a spreadsheet leaves of a failed formula, such as `#N/A` or `#REF!`, with a further cell behind it.
     private static final Pattern ERROR_CELL =
@@ -120,6 +126,41 @@ final class RowBuffer {
             }
         }
         return false;
+    }
+
+    /// Reads the next rows that are in the buffer, as long as each is two numbers of mere digits with one separator.
+    ///
+    /// @return how many numbers were stored
+    int nextPairs(long[] into) {
+        int count = 0;
+        while (count + 1 < into.length && at + PAIR_MAX < limit) {
+            int between = readDigits(at, into, count);
+            if (between == at || kinds[bytes[between] & 0xFF] != stop) {
+                break;
+            }
+            int end = readDigits(between + 1, into, count + 1);
+            if (end == between + 1 || kinds[bytes[end] & 0xFF] != END) {
+                break;
+            }
+            at = afterEnd(end);
+            count += 2;
+        }
+        nextLine += count / 2;
+        return count;
+    }
+
+    /// Reads up to [#DIGITS_MAX] digits, and returns where they end.
+    private int readDigits(int from, long[] into, int place) {
+        long word = DigitWords.at(bytes, from);
+        int count = DigitWords.count(word);
+        long value = DigitWords.value(word, count);
+        if (count == Long.BYTES) {
+            for (; count < DIGITS_MAX && bytes[from + count] >= '0' && bytes[from + count] <= '9'; count++) {
+                value = value * 10 + bytes[from + count] - '0';
+            }
+        }
+        into[place] = value;
+        return from + count;
     }
 
     /// Returns the beginning of the first line.

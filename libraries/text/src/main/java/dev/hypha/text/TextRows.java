@@ -23,8 +23,6 @@ import java.util.function.Function;
 /// the header, and lines that contain only separators are not returned as rows. Blanks and quotes around fields are
 /// removed. Fields are valid until the next row. Not thread safe.
 public final class TextRows implements AutoCloseable {
-    private static final int DIGITS_MAX = 18;
-
     private final Path file;
     private final InputStream in;
     private final RowBuffer row;
@@ -129,6 +127,20 @@ public final class TextRows implements AutoCloseable {
         return true;
     }
 
+    /// Reads many rows at once that have two whole numbers of mere digits and nothing else, as most files of edges do.
+    /// It may stop before any row, which [#next] then reads. Afterwards there is no current row.
+    ///
+    /// @param into receives the two numbers of each row
+    /// @return how many numbers it has received; 0 does not mean that the file has ended
+    public int nextPairs(long[] into) {
+        int count = row.nextPairs(into);
+        if (count > 0) {
+            line = row.linesPassed();
+            plainColumns |= 0b11;
+        }
+        return count;
+    }
+
     /// Handles a row that the separator does not divide. It may have another separator, for example if files were
     /// joined.
     private void splitByOwnSeparator() throws IOException {
@@ -212,7 +224,7 @@ public final class TextRows implements AutoCloseable {
             if (isNegative) {
                 at++;
             }
-            if (at < end && end - at <= DIGITS_MAX) {
+            if (at < end && end - at <= RowBuffer.DIGITS_MAX) {
                 long value = 0;
                 while (at < end) {
                     int digit = bytes[at] - '0';

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,8 @@ class TextRowsTest {
 
     @TempDir
     private Path folder;
+
+    private int readAtOnce;
 
     private Path file(byte... bytes) throws IOException {
         return Files.write(folder.resolve("table"), bytes);
@@ -200,5 +203,50 @@ class TextRowsTest {
         String message = assertThrows(TextException.class, () -> ids("999;1\n1.000;1\n", TextFormat.NUMBERS))
                 .getMessage();
         assertTrue(message.contains("may have a separator of thousands, was '1.000'"), message);
+    }
+
+    /// Each row with its line, then the refusal, if there is one.
+    private List<String> pairs(Path file, int atOnce) throws IOException {
+        List<String> read = new ArrayList<>();
+        try (TextRows rows = TextRows.open(file, TextFormat.OPEN.with("header", "no"))) {
+            long[] numbers = new long[2 * atOnce];
+            while (rows.next()) {
+                read.add(rows.line() + ": " + rows.wholeNumber(0) + " " + rows.wholeNumber(1));
+                int count = rows.nextPairs(numbers) / 2;
+                readAtOnce += count;
+                for (int row = 0; row < count; row++) {
+                    read.add((rows.line() - count + 1 + row) + ": " + numbers[2 * row] + " " + numbers[2 * row + 1]);
+                }
+            }
+        } catch (TextException e) {
+            read.add(e.getMessage());
+        }
+        return read;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\t", ",", ";"})
+    void pairsThatAreReadAtOnceEqualThoseOfSingleRows(String sign) throws IOException {
+        List<String> harmless = List.of("", "-1 2", "1 -2", "1 2 ", "1 2 3", "\"1\" 2", "007 2e0");
+        List<String> wrong = List.of("1", "1 2x", "1 2:", "1/ 2", "1é 2", "1 99999999999999999999", "1.000 2");
+        Random random = new Random(sign.hashCode());
+        for (String last : wrong) {
+            StringBuilder text = new StringBuilder();
+            for (int row = 0; row < 8000; row++) {
+                String line = row == 7900
+                        ? last
+                        : row > 1000 && random.nextInt(50) == 0
+                                ? harmless.get(random.nextInt(harmless.size()))
+                                : (random.nextLong() >>> random.nextInt(1, 64)) + " "
+                                        + (random.nextLong() >>> random.nextInt(1, 64));
+                text.append(line.replace(" ", sign))
+                        .append(List.of("\n", "\r\n", "\r").get(random.nextInt(3)));
+            }
+            Path file = file(text.toString().getBytes(StandardCharsets.UTF_8));
+            List<String> oneByOne = pairs(file, 0);
+            assertEquals(oneByOne, pairs(file, 100), last);
+            assertTrue(oneByOne.size() > 7000, oneByOne.getLast());
+        }
+        assertTrue(readAtOnce > 40_000, readAtOnce + " rows were read at once");
     }
 }
