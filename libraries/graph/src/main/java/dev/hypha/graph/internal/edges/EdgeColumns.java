@@ -58,6 +58,11 @@ record EdgeColumns(int source, int target, int weight, int type, int width, bool
         return firstColumns(isWeighted);
     }
 
+    /// Whether a row of two numbers is a whole edge, from the first to the second.
+    boolean areEnds() {
+        return source == 0 && target == 1 && weight == NONE && type == NONE && width != 1;
+    }
+
     /// Whether a row has the names of both ends of edges: the usual ones, or those of the option `columns`.
     static boolean areNamedBy(List<String> row, List<String> columns) {
         Set<String> names = row.stream().map(EdgeColumns::bare).collect(Collectors.toSet());

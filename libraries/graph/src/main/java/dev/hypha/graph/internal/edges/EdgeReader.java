@@ -28,6 +28,8 @@ public record EdgeReader(TextEdges source) {
     /// The size up to which a file may be a mere header.
     private static final int TOP_BYTES = 1 << 16;
 
+    private static final int PAIRED_ENDS = 1024;
+
     /// An id, a separator and more; but no single number with decimals or separators of thousands.
     private static final Pattern SEVERAL_FIELDS =
             Pattern.compile("(?s)(?!-?\\d+(?:(?: \\d{3})+|[,\\d]+)$)-?\\d+([ \\t,]).*");
@@ -204,6 +206,7 @@ public record EdgeReader(TextEdges source) {
         if (!columns.isNamed() && rows.header().isEmpty()) {
             return scanFirstColumns(rows, consumer, rowsMax);
         }
+        long[] ends = endsOf(columns.areEnds(), rowsMax);
         for (long row = 0; row < rowsMax && rows.next(); row++) {
             if (rows.size() > columns.width() && columns.width() > 0 && hasMore(rows, columns.width())) {
                 throw tooMany(rows, columns);
@@ -214,6 +217,7 @@ public record EdgeReader(TextEdges source) {
             long from = rows.wholeNumber(columns.source());
             long to = rows.wholeNumber(columns.target());
             consumer.edge(from, to, columns.weight() == EdgeColumns.NONE ? 1 : weight(rows, columns.weight()));
+            scanPairs(rows, ends, consumer);
         }
         return Optional.empty();
     }
@@ -228,6 +232,7 @@ public record EdgeReader(TextEdges source) {
                             + " If it names columns, no edges with whole numbers as ids follow it; is it the right file?");
         }
         FirstColumns columns = new FirstColumns(rows, source.weighted() ? 3 : 2, remedy());
+        long[] ends = endsOf(!source.weighted() && rows.size() == 2 && columns.field(1) == 1, rowsMax);
         long row = 0;
         do {
             long from = rows.wholeNumber(columns.field(0));
@@ -235,8 +240,22 @@ public record EdgeReader(TextEdges source) {
             double weight = source.weighted() ? weight(rows, columns.field(2)) : 1;
             columns.check(rows);
             consumer.edge(from, to, weight);
+            scanPairs(rows, ends, consumer);
         } while (++row < rowsMax && rows.next());
         return columns.leftOut();
+    }
+
+    /// Returns room for [#scanPairs], or none if each row has to be checked or counted.
+    private static long[] endsOf(boolean pairIsEdge, long rowsMax) {
+        return new long[pairIsEdge && rowsMax == Long.MAX_VALUE ? PAIRED_ENDS : 0];
+    }
+
+    private static void scanPairs(TextRows rows, long[] ends, EdgeConsumer consumer) {
+        for (int count = rows.nextPairs(ends); count > 0; count = rows.nextPairs(ends)) {
+            for (int end = 0; end < count; end += 2) {
+                consumer.edge(ends[end], ends[end + 1], 1);
+            }
+        }
     }
 
     private static boolean hasDigit(TextRows rows, int field) {

@@ -17,7 +17,10 @@ abstract class EdgeRouter {
     private final GraphSource source;
     private final Needs needs;
     private final Partitioner.Division division;
-    private final boolean[] mine;
+    /// For each partition, 1 if it is this worker's. Sums of these take the place of branches, which the processor
+    /// would guess wrongly for every other edge.
+    private final int[] mine;
+
     private final boolean bothWays;
 
     // The edges that wait to be routed. Looking up an end rarely hits the processor's cache. In a short loop over many
@@ -25,20 +28,23 @@ abstract class EdgeRouter {
     private final long[] tailIds = new long[BATCH];
     private final long[] headIds = new long[BATCH];
     private final double[] weights = new double[BATCH];
-    private final boolean[] tailsHere = new boolean[BATCH];
-    private final boolean[] headsHere = new boolean[BATCH];
+    private final int[] tailsHere = new int[BATCH];
+    private final int[] headsHere = new int[BATCH];
     private final int[] tails = new int[BATCH];
     private final int[] heads = new int[BATCH];
     private int waiting;
+
+    /// The positions of those waiting edges that the current step is about.
+    private final int[] chosen = new int[BATCH];
 
     EdgeRouter(GraphSource source, Assignment assignment, Needs needs, Partitioner.Division division) {
         this.source = source;
         this.needs = needs;
         this.division = division;
         this.bothWays = bothWays(source, needs);
-        this.mine = new boolean[assignment.partitions()];
+        this.mine = new int[assignment.partitions()];
         for (int partition : assignment.mine()) {
-            mine[partition] = true;
+            mine[partition] = 1;
         }
     }
 
@@ -48,7 +54,7 @@ abstract class EdgeRouter {
     }
 
     final boolean isMine(long id) {
-        return mine[division.partitionOf(id)];
+        return mine[division.partitionOf(id)] == 1;
     }
 
     /// Handles all edges of the source.
@@ -78,9 +84,9 @@ abstract class EdgeRouter {
         tailIds[waiting] = from;
         headIds[waiting] = to;
         weights[waiting] = weight;
-        tailsHere[waiting] = isMine(from);
-        headsHere[waiting] = isMine(to);
-        waiting += tailsHere[waiting] || headsHere[waiting] ? 1 : 0;
+        tailsHere[waiting] = mine[division.partitionOf(from)];
+        headsHere[waiting] = mine[division.partitionOf(to)];
+        waiting += tailsHere[waiting] | headsHere[waiting];
         if (waiting == BATCH) {
             routeWaiting();
         }
@@ -88,23 +94,30 @@ abstract class EdgeRouter {
 
     private void routeWaiting() throws IOException {
         for (int edge = 0; edge < waiting; edge++) {
-            tails[edge] = number(tailIds[edge], tailsHere[edge]);
+            tails[edge] = number(tailIds[edge]);
         }
-        for (int edge = 0; edge < waiting; edge++) {
-            boolean isNeeded = headsHere[edge] || bothWays || needs.neighbours();
-            heads[edge] = isNeeded ? number(headIds[edge], headsHere[edge]) : 0;
+        for (int i = 0, count = choose(headsHere, bothWays || needs.neighbours()); i < count; i++) {
+            heads[chosen[i]] = number(headIds[chosen[i]]);
         }
-        for (int edge = 0; edge < waiting; edge++) {
-            if (tailsHere[edge]) {
-                leave(tails[edge], headIds[edge], heads[edge], weights[edge]);
-            }
+        for (int i = 0, count = choose(tailsHere, false); i < count; i++) {
+            int edge = chosen[i];
+            leave(tails[edge], headIds[edge], heads[edge], weights[edge]);
         }
-        for (int edge = 0; edge < waiting; edge++) {
-            if (headsHere[edge] || bothWays) {
-                arrive(tails[edge], tailsHere[edge], heads[edge], headsHere[edge], weights[edge]);
-            }
+        for (int i = 0, count = choose(headsHere, bothWays); i < count; i++) {
+            int edge = chosen[i];
+            arrive(tails[edge], tailsHere[edge] == 1, heads[edge], headsHere[edge] == 1, weights[edge]);
         }
         waiting = 0;
+    }
+
+    /// Chooses the waiting edges that have a mark, or all of them, and returns their number.
+    private int choose(int[] marks, boolean all) {
+        int count = 0;
+        for (int edge = 0; edge < waiting; edge++) {
+            chosen[count] = edge;
+            count += all ? 1 : marks[edge];
+        }
+        return count;
     }
 
     private void arrive(int tail, boolean tailHere, int head, boolean headHere, double weight) throws IOException {
@@ -123,18 +136,11 @@ abstract class EdgeRouter {
         }
     }
 
-    private int number(long id, boolean here) {
-        return here ? here(id) : mirror(id);
-    }
-
     /// Handles an edge from a vertex to itself, which only shows that the vertex exists.
     abstract void loop(long id);
 
-    /// The number of a vertex of this worker.
-    abstract int here(long id);
-
-    /// The number of another worker's vertex.
-    abstract int mirror(long id);
+    /// The number of a vertex of this worker, or of a mirror.
+    abstract int number(long id);
 
     /// Handles an edge that leaves a vertex of this worker.
     ///

@@ -57,33 +57,37 @@ final class EdgeTable implements Edges {
     }
 
     @Override
-    public Rows rows() {
-        return finish(shape.distinct());
-    }
-
-    @Override
     public int[] distinctDegrees() {
-        Csr rows = finish(true);
         int[] degrees = new int[next.length - 1];
+        int[] offsets = offsets(degrees.length);
+        // A bit for each target that the row has had. It fits into the processor's cache, and saves sorting the rows.
+        long[] seen = new long[Arrays.stream(targets).max().orElse(0) / Long.SIZE + 1];
         for (int row = 0; row < degrees.length; row++) {
-            degrees[row] = rows.degree(row);
+            if (row % Interruption.BLOCK == 0) {
+                Interruption.check();
+            }
+            for (int i = offsets[row]; i < offsets[row + 1]; i++) {
+                degrees[row] += (int) (~seen[targets[i] / Long.SIZE] >>> targets[i]) & 1;
+                seen[targets[i] / Long.SIZE] |= 1L << targets[i];
+            }
+            for (int i = offsets[row]; i < offsets[row + 1]; i++) {
+                seen[targets[i] / Long.SIZE] = 0;
+            }
         }
         return degrees;
     }
 
-    private Csr finish(boolean distinct) {
+    @Override
+    public Rows rows() {
         int rows = next.length - 1;
         int[] offsets = offsets(rows);
-        if (offsets[rows] != targets.length) {
-            throw changed();
-        }
         for (int row = 0; row < rows; row++) {
             if (row % Interruption.BLOCK == 0) {
                 Interruption.check();
             }
             sort(offsets[row], offsets[row + 1]);
         }
-        int kept = distinct ? distinct(offsets) : targets.length;
+        int kept = shape.distinct() ? distinct(offsets) : targets.length;
         if (shape.untagged()) {
             for (int i = 0; i < kept; i++) {
                 targets[i] >>>= 1;
@@ -115,6 +119,9 @@ final class EdgeTable implements Edges {
             }
         }
         offsets[0] = 0;
+        if (offsets[rows] != targets.length) {
+            throw changed();
+        }
         return offsets;
     }
 

@@ -39,6 +39,19 @@ public final class LongIndex {
         keys = new long[Math.max(expected, 16)];
     }
 
+    /// Numbers distinct keys by their positions in an array, which it keeps. No key may be added.
+    static LongIndex of(long[] keys) {
+        LongIndex index = new LongIndex(0);
+        index.keys = keys;
+        index.size = keys.length;
+        for (long key : keys) {
+            index.smallest = Math.min(index.smallest, key);
+            index.largest = Math.max(index.largest, key);
+        }
+        index.index();
+        return index;
+    }
+
     int size() {
         return size;
     }

@@ -31,16 +31,6 @@ public final class TopologyLoader {
     /// Whether there may be duplicate edges, and the program keeps no rows in which they could be found.
     private final boolean mayRepeatEdges;
 
-    /// This worker's vertices, and mirrors, in the order in which they are found.
-    private final LongIndex here = new LongIndex(1 << 10);
-
-    private final LongIndex mirrors = new LongIndex(1 << 10);
-
-    /// The final numbers of both.
-    private int[] hereNumbers = {};
-
-    private int[] mirrorNumbers = {};
-
     private TopologyLoader(
             GraphSource source, Assignment assignment, Needs needs, Partitioner.Division division, EdgeSpace space) {
         this.source = source;
@@ -70,63 +60,47 @@ public final class TopologyLoader {
         if (!source.edgesNameVertices()) {
             recorder.scanVertices(id -> {
                 if (counter.isMine(id)) {
-                    here.add(id);
+                    counter.found.add(id);
                 }
             });
         }
         counter.scan();
         int[] starts = new int[assignment.partitions() + 1];
-        long[] ids = number(counter, starts);
-        Filler filler = new Filler(counter, starts);
+        long[] ids = sort(counter.found, starts);
+        Filler filler = new Filler(counter, starts, LongIndex.of(ids));
         filler.scan();
         return filler.finish(ids, recorder.fingerprint());
     }
 
-    /// Sorts vertices and mirrors by partition and id, and assigns their numbers.
+    /// Sorts vertices and mirrors by partition and id. Their positions are their final numbers.
     ///
     /// @param starts receives the first number of each partition
     /// @return the ids
-    private long[] number(Counter counter, int[] starts) {
-        long[] ids = new long[Math.addExact(here.size(), mirrors.size())];
-        count(here, starts);
-        count(mirrors, starts);
+    private long[] sort(LongIndex vertices, int[] starts) {
+        for (int i = 0; i < vertices.size(); i++) {
+            starts[division.partitionOf(vertices.key(i)) + 1]++;
+        }
         for (int partition = 0; partition + 1 < starts.length; partition++) {
             starts[partition + 1] += starts[partition];
         }
+        long[] ids = new long[vertices.size()];
         int[] next = starts.clone();
-        place(here, next, ids);
-        place(mirrors, next, ids);
-        hereNumbers = new int[here.size()];
-        mirrorNumbers = new int[mirrors.size()];
+        for (int i = 0; i < ids.length; i++) {
+            long id = vertices.key(i);
+            ids[next[division.partitionOf(id)]++] = id;
+        }
         for (int partition = 0; partition + 1 < starts.length; partition++) {
             Interruption.check();
             Arrays.sort(ids, starts[partition], starts[partition + 1]);
-            for (int i = starts[partition]; i < starts[partition + 1]; i++) {
-                if (counter.isMine(ids[i])) {
-                    hereNumbers[here.find(ids[i])] = i;
-                } else {
-                    mirrorNumbers[mirrors.find(ids[i])] = i;
-                }
-            }
         }
         return ids;
     }
 
-    private void count(LongIndex vertices, int[] starts) {
-        for (int i = 0; i < vertices.size(); i++) {
-            starts[division.partitionOf(vertices.key(i)) + 1]++;
-        }
-    }
-
-    private void place(LongIndex vertices, int[] next, long[] ids) {
-        for (int i = 0; i < vertices.size(); i++) {
-            long id = vertices.key(i);
-            ids[next[division.partitionOf(id)]++] = id;
-        }
-    }
-
     /// Finds this worker's vertices and mirrors, and counts the length of rows.
     private final class Counter extends EdgeRouter {
+        /// This worker's vertices, and mirrors, in the order in which they are found.
+        private final LongIndex found = new LongIndex(1 << 10);
+
         private final RowCounts left = new RowCounts();
         private final RowCounts incoming = new RowCounts();
         private final RowCounts pushed = new RowCounts();
@@ -139,25 +113,24 @@ public final class TopologyLoader {
         @Override
         void loop(long id) {
             if (source.edgesNameVertices() && isMine(id)) {
-                here.add(id);
+                found.add(id);
             }
         }
 
         @Override
-        int here(long id) {
-            int number = source.edgesNameVertices() ? here.add(id) : here.find(id);
-            if (number < 0) {
+        int number(long id) {
+            int number = found.find(id);
+            return number >= 0 ? number : add(id);
+        }
+
+        private int add(long id) {
+            if (!source.edgesNameVertices() && isMine(id)) {
                 throw new GraphException(
                         Kind.SOURCE,
                         "an edge of " + Descriptions.of(source) + " has the end " + id
                                 + ", which is no vertex; add it to the vertices, or leave their file away");
             }
-            return number;
-        }
-
-        @Override
-        int mirror(long id) {
-            return ~mirrors.add(id);
+            return found.add(id);
         }
 
         @Override
@@ -181,6 +154,7 @@ public final class TopologyLoader {
     /// Fills the tables that the program needs.
     private final class Filler extends EdgeRouter {
         private final int[] starts;
+        private final LongIndex vertices;
         private final int[] outDegrees;
         private final @Nullable Edges collected;
         private final @Nullable Edges pushed;
@@ -192,21 +166,22 @@ public final class TopologyLoader {
 
         private final LongIndex endsForDegrees = new LongIndex(16);
 
-        Filler(Counter counter, int[] starts) throws IOException {
+        Filler(Counter counter, int[] starts, LongIndex vertices) throws IOException {
             super(source, assignment, needs, division);
             this.starts = starts;
-            outDegrees = counter.left.renumbered(hereNumbers, mirrorNumbers);
+            this.vertices = vertices;
+            int[] numbers = new int[vertices.size()];
+            Arrays.setAll(numbers, first -> vertices.find(counter.found.key(first)));
+            outDegrees = counter.left.renumbered(numbers);
             boolean both = needs.direction() == Direction.BOTH;
             boolean weighted = needs.weights() || (needs.neighbours() && both && source.weighted());
             collected = table(
                     needs.collects() || both,
-                    counter.incoming.renumbered(hereNumbers, mirrorNumbers),
+                    counter.incoming.renumbered(numbers),
                     new EdgeLayout.Shape(
                             weighted, counter.floats, !source.simple(), bothWays && !tagged, needs.pulls()));
-            pushed = table(
-                    needs.pushes() && !both,
-                    counter.pushed.renumbered(hereNumbers, mirrorNumbers),
-                    shape(counter, needs.weights()));
+            pushed =
+                    table(needs.pushes() && !both, counter.pushed.renumbered(numbers), shape(counter, needs.weights()));
             neighbours = table(needs.neighbours() && !both, outDegrees, shape(counter, source.weighted()));
             forDegrees = table(mayRepeatEdges, outDegrees, shape(counter, false));
         }
@@ -223,21 +198,12 @@ public final class TopologyLoader {
         void loop(long id) {}
 
         @Override
-        int here(long id) {
-            return numbered(here, hereNumbers, id);
-        }
-
-        @Override
-        int mirror(long id) {
-            return numbered(mirrors, mirrorNumbers, id);
-        }
-
-        private static int numbered(LongIndex vertices, int[] numbers, long id) {
-            int found = vertices.find(id);
-            if (found < 0) {
+        int number(long id) {
+            int number = vertices.find(id);
+            if (number < 0) {
                 throw EdgeTable.changed();
             }
-            return numbers[found];
+            return number;
         }
 
         @Override
