@@ -44,6 +44,7 @@
     <module>observability</module>
     <module>libraries/durable</module>
     <module>testkit-cluster</module>
+    <module>libraries/blobs</module>
     <module>integrations/coordination-ratis</module>
     <module>integrations/coordination-etcd</module>
     <module>integrations/coordination-redis</module>
@@ -495,6 +496,10 @@
               <group>
                 <title>Durable calls</title>
                 <packages>dev.hypha.durable</packages>
+              </group>
+              <group>
+                <title>Shared values</title>
+                <packages>dev.hypha.blobs</packages>
               </group>
               <group>
                 <title>Rollouts</title>

@@ -203,6 +203,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>blobs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>durable</artifactId>
         <version>${project.version}</version>
       </dependency>

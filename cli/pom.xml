@@ -154,6 +154,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>blobs</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>stream</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -138,6 +138,7 @@ does nothing else.
                   groups, members and certificates
   driverKilled, driverPaused, planPaused, planCancelled, planFailed, plansOfThreeNodes, consumerKilled, nodesAreReplaced
                   rollouts
+  shared          shared values of 50 MB, 20,000 shares, and a file of 1 GB on workers with a heap of 256 MB
   durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams

@@ -2,6 +2,7 @@ package examples;
 
 import dev.hypha.Call;
 import dev.hypha.JoinScope;
+import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.checkpoint.Manifest;
 import dev.hypha.cluster.ClusterRuntime;
@@ -46,6 +47,7 @@ abstract class Surroundings {
     List<Month> months;
     List<Order> orders;
     State state;
+    Tariff loaded;
     Geocoder geocoder;
     JoinScope<Bill> scope;
     Call<Long> call;
@@ -73,6 +75,13 @@ record Report(String month, long cents) {
     @DistributedFunction(idempotent = true)
     static Report total(String month) {
         return new Report(month, 0);
+    }
+}
+
+record Tariff(Map<String, Long> cents) {
+    @DistributedFunction(idempotent = true)
+    static long total(Shared<Tariff> tariff, String article, int count) {
+        return count * tariff.get().cents().get(article);
     }
 }
 

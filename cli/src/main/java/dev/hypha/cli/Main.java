@@ -13,6 +13,7 @@ import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.task.TaskGroup;
+import dev.hypha.cli.internal.value.ValueGroup;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -29,6 +30,7 @@ public final class Main {
             new CertGroup(),
             new PolicyGroup(),
             new DurableGroup(),
+            new ValueGroup(),
             new JobGroup(),
             new PlanGroup(),
             new CoordinationGroup());

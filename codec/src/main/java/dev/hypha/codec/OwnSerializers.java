@@ -1,5 +1,6 @@
 package dev.hypha.codec;
 
+import dev.hypha.Shared;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.ZonedDateTime;
@@ -27,6 +28,7 @@ final class OwnSerializers {
         resolver.registerInternalSerializer(ZonedDateTime.class, new ZonedDateTimeSerializer(config));
         resolver.registerInternalSerializer(BigInteger.class, new BigIntegerSerializer(config));
         resolver.registerInternalSerializer(BigDecimal.class, new BigDecimalSerializer(config));
+        fory.registerSerializer(Shared.class, new SharedSerializer(config));
         registerComparator(resolver, config, ComparatorSerializer.IGNORING_CASE);
         registerComparator(resolver, config, ComparatorSerializer.REVERSED);
     }

@@ -3,6 +3,7 @@ package dev.hypha.codec;
 import dev.hypha.ChannelAddress;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
+import dev.hypha.Shared;
 import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
 import dev.hypha.spi.StableHash;
@@ -29,6 +30,7 @@ final class TypeTable {
             ChannelAddress.class,
             NodeId.class,
             Progress.class,
+            Shared.class,
             TaskId.class,
             ThrowableData.class,
             StackTraceElement.class);

@@ -3,6 +3,7 @@ package dev.hypha.codec;
 import dev.hypha.ChannelAddress;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
+import dev.hypha.Shared;
 import dev.hypha.TaskId;
 import dev.hypha.ThrowableData;
 import java.math.BigDecimal;
@@ -223,6 +224,7 @@ final class OddValues {
         return List.of(
                 longest,
                 new NodeId("."),
+                new Shared<String>("1 key"),
                 new ChannelAddress(longest, "\ud83d".repeat(ChannelAddress.NAME_LENGTH_MAX)),
                 new ChannelAddress(new NodeId("_"), "\0"),
                 Progress.NONE,

@@ -35,6 +35,7 @@ class ExamplesTest {
                                     "dev.hypha",
                                     "dev.hypha.Outcome",
                                     "dev.hypha.annotations",
+                                    "dev.hypha.blobs",
                                     "dev.hypha.checkpoint",
                                     "dev.hypha.cluster",
                                     "dev.hypha.codec",
@@ -73,6 +74,7 @@ class ExamplesTest {
                                     "java.util.stream")
                             .map("import %s.*;"::formatted),
                     Stream.of(
+                            "import java.lang.foreign.MemorySegment;",
                             "import java.security.SecureRandom;",
                             "import dev.hypha.console.Console;",
                             "import dev.hypha.console.spi.Route;",

@@ -88,7 +88,33 @@ final class KnownTypes {
             "java.util.concurrent.CopyOnWriteArrayList",
             "java.util.concurrent.CopyOnWriteArraySet");
 
+    /// The containers of which the JDK has views that cannot be changed.
+    private static final Set<String> VIEWED = Set.of(
+            "java.util.Collection",
+            "java.util.List",
+            "java.util.Map",
+            "java.util.NavigableMap",
+            "java.util.NavigableSet",
+            "java.util.Optional",
+            "java.util.SequencedCollection",
+            "java.util.SequencedMap",
+            "java.util.SequencedSet",
+            "java.util.Set",
+            "java.util.SortedMap",
+            "java.util.SortedSet");
+
+    /// The reference to a shared value.
+    static final String SHARED = "dev.hypha.Shared";
+
+    /// The content of a shared file.
+    static final String FILE_CONTENT = "java.lang.foreign.MemorySegment";
+
     private KnownTypes() {}
+
+    /// Whether a class is one of these types, and a node cannot keep its values from being changed.
+    static boolean isAlwaysMutable(String name) {
+        return MUTABLE_VALUES.contains(name) || (CONTAINERS.contains(name) && !VIEWED.contains(name));
+    }
 
     /// Whether a class is one of these types, and its values contain no other values.
     static boolean isValue(String name) {

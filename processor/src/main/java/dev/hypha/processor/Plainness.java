@@ -56,7 +56,7 @@ final class Plainness {
         TypeElement element = (TypeElement) declared.asElement();
         String name = element.getQualifiedName().toString();
         List<? extends TypeMirror> arguments = declared.getTypeArguments();
-        if (KnownTypes.isImmutableValue(name)) {
+        if (KnownTypes.isImmutableValue(name) || name.equals(KnownTypes.SHARED)) {
             return true;
         }
         if (SEQUENCES.contains(name)) {

@@ -18,6 +18,10 @@ record Refusal(String reason, String remedy) {
     static final Refusal ENDLESS =
             new Refusal("its type arguments grow without end", "let the type contain itself with the same arguments");
 
+    static final Refusal MUTABLE_IN_SHARED = new Refusal(
+            "it is within a Shared, so one call could change it for all calls of its node",
+            "use records, List, Set and Map, or share bytes as a file with Shared<MemorySegment>");
+
     /// The error message.
     ///
     /// @param path the place where the type was found

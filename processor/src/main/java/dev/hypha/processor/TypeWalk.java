@@ -27,6 +27,7 @@ final class TypeWalk {
     private final Map<String, TypeElement> applicationTypes = new TreeMap<>();
     private final Set<String> visited = new HashSet<>();
     private boolean writable = true;
+    private boolean withinShared;
 
     /// @param function the method whose types are walked; generated code will be in its package
     TypeWalk(WireRules rules, CompileErrors problems, Element function) {
@@ -85,6 +86,8 @@ final class TypeWalk {
         TypePath here = path.from(rules.text().simple(type));
         if (dimensions(type) > DIMENSIONS_MAX) {
             refuse(Refusal.DEEP_ARRAY, type, path, where);
+        } else if (withinShared) {
+            refuse(Refusal.MUTABLE_IN_SHARED, type, path, where);
         } else {
             step(type.getComponentType(), here.within("element"), where);
         }
@@ -95,12 +98,15 @@ final class TypeWalk {
     }
 
     private void declared(DeclaredType type, TypePath path, Element where) {
-        if (!visited.add(type.toString())) {
+        if (!visited.add((withinShared ? "shared " : "") + type)) {
             return;
         }
         TypeElement element = (TypeElement) type.asElement();
         String name = element.getQualifiedName().toString();
-        if (KnownTypes.isValue(name)) {
+        if (withinShared && isMutable(element, name)) {
+            refuse(Refusal.MUTABLE_IN_SHARED, type, path, where);
+            return;
+        } else if (KnownTypes.isValue(name)) {
             return;
         }
         if (!rules.access().allows(element, function)) {
@@ -114,6 +120,8 @@ final class TypeWalk {
             refuse(rules.refusals().of(element), type, path, where);
         } else if (isRaw(type, element)) {
             refuse(Refusal.RAW, type, path, where);
+        } else if (name.equals(KnownTypes.SHARED)) {
+            shared(type.getTypeArguments().getFirst(), path.from(element.getSimpleName()), where);
         } else if (KnownTypes.isContainer(name)) {
             container(type, path.from(element.getSimpleName()), where);
         } else if (type.getTypeArguments().stream().anyMatch(each -> each.getKind() == TypeKind.WILDCARD)) {
@@ -121,6 +129,24 @@ final class TypeWalk {
         } else {
             application(type, element, path, where);
         }
+    }
+
+    /// Whether a type could be sent, but not shared. Nothing is known about the values of a codec.
+    private boolean isMutable(TypeElement type, String name) {
+        return KnownTypes.isAlwaysMutable(name)
+                || rules.codecs().admits(name)
+                || (type.getKind() == ElementKind.CLASS && isAdmissible(type));
+    }
+
+    private void shared(TypeMirror value, TypePath path, Element where) {
+        if (value instanceof DeclaredType declared
+                && declared.asElement().toString().equals(KnownTypes.FILE_CONTENT)) {
+            return;
+        }
+        boolean before = withinShared;
+        withinShared = true;
+        step(value, path.within("value"), where);
+        withinShared = before;
     }
 
     /// Whether the members of a type can be checked: it is a record, an enum, a sealed or an annotated type.

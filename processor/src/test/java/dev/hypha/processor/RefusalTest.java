@@ -22,6 +22,27 @@ final class RefusalTest {
     static final List<Arguments> REFUSALS = List.of(
             refusal(
                     """
+                    record Prices(Map<String, int[]> cents) {}
+                    @DistributedFunction static int price(Prices own, dev.hypha.Shared<Prices> prices) { return 0; }
+                    """,
+                    "parameter 'prices' of price: Shared[value].cents[value] is int[], which cannot cross machines"
+                            + " (it is within a Shared, so one call could change it for all calls of its node)"),
+            refusal("""
+                    record Prices(java.util.ArrayList<String> names) {}
+                    record Order(Prices own, dev.hypha.Shared<Prices> prices) {}
+                    @DistributedFunction static int price(Order order) { return 0; }
+                    """, "Order.prices[value].names is java.util.ArrayList<String>"),
+            refusal(
+                    """
+                    @dev.hypha.annotations.WireType static class Cart { int items; }
+                    @DistributedFunction static int price(dev.hypha.Shared<List<Cart>> carts) { return 0; }
+                    """,
+                    "Shared[value][element] is shop.Functions.Cart, which cannot cross machines (it is within a Shared"),
+            refusal(
+                    "@DistributedFunction static int price(dev.hypha.Shared<java.util.Date> day) { return 0; }",
+                    "Shared[value] is java.util.Date, which cannot cross machines (it is within a Shared"),
+            refusal(
+                    """
                     record Order(Customer customer) {}
                     record Customer(java.sql.Connection connection) {}
                     @DistributedFunction static int price(Order order) { return 0; }

@@ -1,6 +1,8 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
+import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
@@ -72,6 +74,16 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public boolean send(String service, NodeId to, byte[] message) {
         return node.services().send(service, to, message);
+    }
+
+    @Override
+    public <R> JoinHandle<R> spawnOwn(Call<R> call) {
+        if (node.departure().isClosed()) {
+            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
+        }
+        SpawnedCall<R> spawned = new SpawnedCall<>(call, node, node.sequence().incrementAndGet(), null, false);
+        spawned.start(TimeLimit.NONE);
+        return spawned;
     }
 
     @Override

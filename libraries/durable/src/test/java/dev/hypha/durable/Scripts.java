@@ -1,5 +1,6 @@
 package dev.hypha.durable;
 
+import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +32,11 @@ public final class Scripts {
     private String run(String name) throws Exception {
         starts.add(name);
         return bodies.getOrDefault(name, () -> name + " done").call();
+    }
+
+    @DistributedFunction(name = "test.sharing")
+    static List<Shared<String>> sharing(List<Shared<String>> given) {
+        return List.of(new Shared<>("key"));
     }
 
     @DistributedFunction(name = "test.repeatable", idempotent = true, checkpoint = Position.class)

@@ -17,6 +17,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.Shared;
 import dev.hypha.Strategy;
 import dev.hypha.Taint;
 import dev.hypha.TaskContext;
@@ -97,6 +98,11 @@ class SubmitTest extends WithWorkers {
         assertRefused("HYP-DUR-004", () -> durable.submit("id", once("x".repeat(1 << 20))));
         durable.submit("large", ScriptsCalls.fill(9 << 20));
         assertEquals("HYP-DUR-004", failureOf("large").code());
+        Exception shared = assertThrows(
+                RuntimeException.class, () -> durable.submit("id", ScriptsCalls.sharing(List.of(new Shared<>("key")))));
+        assertTrue(shared.getMessage().contains("HYP-SHARE-004"), shared::toString);
+        durable.submit("shared", ScriptsCalls.sharing(List.of()));
+        assertTrue(failureOf("shared").message().contains("HYP-SHARE-004"));
         assertRefused("HYP-DUR-012", () -> durable.sleep("nap", ofDays(1)));
         assertRefused("HYP-DUR-020", () -> Durable.start(runtime, options()));
     }

@@ -1,6 +1,8 @@
 package dev.hypha.core.internal.bridge;
 
+import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
+import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -61,6 +63,12 @@ public interface NodeBridge {
     /// @param message not empty; must not be changed afterwards
     /// @return false if there is no connection, or too much is queued; true does not guarantee arrival
     boolean send(String service, NodeId to, byte[] message);
+
+    /// Spawns a call of the node itself. It has only the node's rights, belongs to no task that runs on this thread,
+    /// and starts also while the node drains or its services leave.
+    ///
+    /// @throws IllegalStateException if the node is closed
+    <R> JoinHandle<R> spawnOwn(Call<R> call);
 
     /// Runs calls that a library has stored.
     CallHost calls();

@@ -5,6 +5,7 @@ import dev.hypha.Strategy;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -66,7 +67,8 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
     @SuppressWarnings("unchecked") // the arguments were made by or for this function
     private static CheckedBytes write(FunctionDescriptor<?, ?> function, Object arguments, ValueCodec values) {
         WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
-        ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out);
+        ScopedValue.where(SharedValues.STORING, true)
+                .run(() -> ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out));
         return CheckedBytes.of(out.buffer().flip());
     }
 

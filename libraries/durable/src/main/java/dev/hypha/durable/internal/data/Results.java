@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.data;
 
 import dev.hypha.durable.DurableException;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -22,7 +23,8 @@ public final class Results {
     public static CheckedBytes write(FunctionDescriptor<?, ?> function, @Nullable Object result, ValueCodec values) {
         WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
         try {
-            ((FunctionDescriptor<?, Object>) function).writeResult(result, out);
+            ScopedValue.where(SharedValues.STORING, true)
+                    .run(() -> ((FunctionDescriptor<?, Object>) function).writeResult(result, out));
         } catch (RuntimeException | Error e) {
             throw Errors.badValue("the result of " + function.name() + " cannot be stored: " + EncodedCall.reason(e));
         }

@@ -1,0 +1,25 @@
+package dev.hypha.blobs;
+
+import dev.hypha.blobs.internal.BlobFunctionsCatalogue;
+import dev.hypha.spi.Catalogue;
+import dev.hypha.spi.FunctionDescriptor;
+import java.util.List;
+import java.util.Map;
+
+/// The functions that carry shared values, for runtimes that list their catalogues. Others find them without it.
+public final class SharingCatalogue implements Catalogue {
+    private final Catalogue generated = new BlobFunctionsCatalogue();
+
+    /// Creates the catalogue.
+    public SharingCatalogue() {}
+
+    @Override
+    public List<FunctionDescriptor<?, ?>> functions() {
+        return generated.functions();
+    }
+
+    @Override
+    public Map<String, Class<?>> wireTypes() {
+        return generated.wireTypes();
+    }
+}

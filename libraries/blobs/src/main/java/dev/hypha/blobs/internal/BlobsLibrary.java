@@ -1,0 +1,80 @@
+package dev.hypha.blobs.internal;
+
+import dev.hypha.spi.internal.DeclaredFunction;
+import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.DeclaredKey.Kind;
+import dev.hypha.spi.internal.DeclaredMetric;
+import dev.hypha.spi.internal.Library;
+import dev.hypha.spi.internal.Section;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The section `blobs` of the configuration, its metrics and its functions.
+public final class BlobsLibrary implements Library {
+    static final String SECTION = "blobs";
+    static final String FUNCTIONS = "dev.hypha.blobs.";
+
+    static final DeclaredKey FOLDER = new DeclaredKey(
+            "blobs.folder", Kind.PATH, "", "Where the node stores shared values; by default in java.io.tmpdir.");
+    static final DeclaredKey DISK_BYTES = new DeclaredKey(
+            "blobs.disk-bytes", Kind.NUMBER, "10000000000", "How much all shared values may take on this node.");
+    static final DeclaredKey CLIENT_BYTES = new DeclaredKey(
+            "blobs.client-bytes", Kind.NUMBER, "5000000000", "How much this worker keeps for one owner.");
+    static final DeclaredKey GRACE = new DeclaredKey(
+            "blobs.grace", Kind.DURATION, "10m", "How long the values that this node shares outlive it.");
+
+    static final DeclaredMetric STORED =
+            DeclaredMetric.gauge("hypha.blobs.stored", "By", "What shared values take on the disk of this node.");
+    static final DeclaredMetric COPIES =
+            DeclaredMetric.gauge("hypha.blobs.copies", "{value}", "Shared values of which this node has a copy.");
+    static final DeclaredMetric RECEIVED =
+            DeclaredMetric.counter("hypha.blobs.received", "By", "Bytes of shared values that this node has received.");
+    static final DeclaredMetric LOADS = DeclaredMetric.counter(
+            "hypha.blobs.loads", "{value}", "Shared values that this node has decoded or mapped.");
+    static final DeclaredMetric DAMAGED = DeclaredMetric.counter(
+            "hypha.blobs.damaged", "{value}", "Copies on this node whose bytes had changed, and that it has dropped.");
+
+    /// For [java.util.ServiceLoader].
+    public BlobsLibrary() {}
+
+    @Override
+    public String section() {
+        return SECTION;
+    }
+
+    @Override
+    public List<DeclaredKey> keys() {
+        return List.of(FOLDER, DISK_BYTES, CLIENT_BYTES, GRACE);
+    }
+
+    @Override
+    public Map<String, String> check(Section section) {
+        Map<String, String> values = section.values();
+        Stream.of(DISK_BYTES, CLIENT_BYTES)
+                .filter(key -> Long.parseLong(values.get(key.text())) < 0)
+                .forEach(key -> section.refuseValue(key, "at least 0"));
+        Duration grace = Duration.parse(values.get(GRACE.text()));
+        if (grace.compareTo(Duration.ofSeconds(1)) < 0 || grace.compareTo(Duration.ofDays(1)) > 0) {
+            section.refuseValue(GRACE, "from 1s to 1d");
+        }
+        return values;
+    }
+
+    @Override
+    public List<DeclaredMetric> metrics() {
+        return List.of(STORED, COPIES, RECEIVED, LOADS, DAMAGED);
+    }
+
+    @Override
+    public List<DeclaredFunction> functions() {
+        return Stream.concat(
+                        Stream.of("offer", "write", "finish", "describe", "read", "check", "renew")
+                                .map(name -> DeclaredFunction.named(FUNCTIONS + name)),
+                        Stream.of(
+                                DeclaredFunction.named(FUNCTIONS + "list").needing(DeclaredFunction.Needs.READ_STATE)))
+                .map(each -> each.withoutSlot().unlisted())
+                .toList();
+    }
+}

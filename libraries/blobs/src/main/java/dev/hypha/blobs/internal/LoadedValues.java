@@ -1,0 +1,147 @@
+package dev.hypha.blobs.internal;
+
+import dev.hypha.Shared;
+import dev.hypha.SharedValueException;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.WireReader;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/// Gives calls their values. One thread fetches and decodes a value for all that wait, so it goes on when the first of
+/// them is cancelled. Thread safe.
+public final class LoadedValues {
+    /// The time of use is written only this often, because all processors read its cache line.
+    private static final long USE_MILLIS = 1000;
+
+    private final CallHost calls;
+    private final BlobFiles files;
+    private final Leases leases;
+    private final Fetcher fetcher;
+    private final Copies copies;
+    private final Map<String, CompletableFuture<Object>> loading = new ConcurrentHashMap<>();
+    private final LongAdder loads = new LongAdder();
+
+    LoadedValues(CallHost calls, BlobFiles files, Leases leases, Fetcher fetcher, Copies copies) {
+        this.calls = calls;
+        this.files = files;
+        this.leases = leases;
+        this.fetcher = fetcher;
+        this.copies = copies;
+    }
+
+    long loads() {
+        return loads.sum();
+    }
+
+    /// Returns a value, and waits for it if this node has not loaded it.
+    @SuppressWarnings("unchecked") // the share was made of a T
+    public <T> T get(Shared<T> shared) throws InterruptedException {
+        @Nullable Object value = loaded(shared.key());
+        return (T) (value != null ? value : await(ValueKey.parse(shared.key())));
+    }
+
+    private @Nullable Object loaded(String key) {
+        @Nullable Lease lease = leases.find(key);
+        if (lease == null) {
+            return null;
+        }
+        long now = leases.now();
+        if (now - lease.usedAt > USE_MILLIS) {
+            lease.usedAt = now;
+        }
+        return lease.value.get();
+    }
+
+    private Object await(ValueKey key) throws InterruptedException {
+        Runnable takeSlotBack = calls.lendSlot();
+        try {
+            return loading.computeIfAbsent(key.text(), _ -> start(key)).get();
+        } catch (ExecutionException e) {
+            // A new exception, so that its stack shows the function.
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            var thrown = new SharedValueException(
+                    cause instanceof SharedValueException
+                            ? Objects.requireNonNull(cause.getMessage())
+                            : "HYP-SHARE-006 " + key + " cannot be loaded: " + cause);
+            thrown.initCause(cause instanceof SharedValueException ? null : cause);
+            throw thrown;
+        } finally {
+            takeSlotBack.run();
+        }
+    }
+
+    private CompletableFuture<Object> start(ValueKey key) {
+        CompletableFuture<Object> result = new CompletableFuture<>();
+        Thread.ofVirtual().name("hypha-blobs-load").start(() -> {
+            try {
+                Object value = load(key);
+                loading.remove(key.text());
+                result.complete(value);
+            } catch (Throwable e) {
+                loading.remove(key.text());
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+
+    private Object load(ValueKey key) throws InterruptedException {
+        @Nullable Lease stored = leases.find(key.text());
+        if (stored != null) {
+            @Nullable Object value = stored.value.get();
+            try {
+                if (value != null || copies.isWhole(stored)) {
+                    return value != null ? value : read(stored);
+                }
+            } catch (IOException e) {
+                // It was dropped or deleted just now.
+            }
+            copies.dropDamaged(stored);
+        }
+        Lease fetched = fetcher.fetch(key);
+        if (stored != null) {
+            copies.inherit(stored, fetched);
+        }
+        try {
+            return read(fetched);
+        } catch (IOException e) {
+            throw new SharedValueException("HYP-SHARE-001 " + key + " was removed as soon as it had arrived ("
+                    + FileTrouble.of(e) + "); keep its share open, or raise blobs.disk-bytes");
+        }
+    }
+
+    private Object read(Lease lease) throws IOException {
+        Path file = files.path(lease.key.digest());
+        Object value = lease.key.isFile() ? map(file) : decode(file);
+        lease.value = new SoftReference<>(value);
+        loads.increment();
+        return value;
+    }
+
+    /// The mapping outlasts the file, and ends when no call refers to it.
+    private static Object map(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto());
+        }
+    }
+
+    private Object decode(Path file) throws IOException {
+        WireReader in = new WireReader(calls.values(), ByteBuffer.wrap(Files.readAllBytes(file)));
+        @Nullable Object value = in.readValue();
+        in.expectEnd();
+        return Objects.requireNonNull(Unmodifiable.of(value));
+    }
+}

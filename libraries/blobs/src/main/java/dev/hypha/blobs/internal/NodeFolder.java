@@ -1,0 +1,92 @@
+package dev.hypha.blobs.internal;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
+
+/// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
+/// can delete what a killed one has left.
+final class NodeFolder {
+    private static final String PREFIX = "hypha-blobs-";
+    private static final String LOCK = "lock";
+
+    /// The names of this JVM's folders. Closing any channel to their lock files would release the locks.
+    private static final Set<Path> OWN = new HashSet<>();
+
+    private final Path path;
+    private final FileChannel lock;
+
+    private NodeFolder(Path path, FileChannel lock) {
+        this.path = path;
+        this.lock = lock;
+    }
+
+    static NodeFolder create(Path parent) throws IOException {
+        synchronized (OWN) {
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+            }
+            try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, PREFIX + "*")) {
+                others.forEach(NodeFolder::deleteIfLeft);
+            }
+            Path path = Files.createTempDirectory(parent, PREFIX);
+            Path first = path.resolve(LOCK + ".new"); // no other process may find it before it is locked
+            FileChannel lock = FileChannel.open(first, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            try {
+                var _ = lock.tryLock();
+                Files.move(first, path.resolve(LOCK));
+            } catch (IOException e) {
+                lock.close();
+                throw e;
+            }
+            OWN.add(path.getFileName());
+            return new NodeFolder(path, lock);
+        }
+    }
+
+    private static void deleteIfLeft(Path folder) {
+        if (OWN.contains(folder.getFileName()) || !Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (FileChannel lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
+            if (lock.tryLock() != null) {
+                delete(folder);
+            }
+        } catch (IOException e) {
+            // It belongs to another user, or another process is creating or deleting it.
+        }
+    }
+
+    /// The lock file goes last, so that a later node finishes a deletion that was cut off.
+    private static void delete(Path folder) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, file -> !file.endsWith(LOCK))) {
+            for (Path each : files) {
+                Files.deleteIfExists(each);
+            }
+        }
+        Files.deleteIfExists(folder.resolve(LOCK));
+        Files.deleteIfExists(folder);
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /// Deletes the folder as far as it can.
+    void close() {
+        synchronized (OWN) {
+            try (lock) {
+                delete(path);
+            } catch (IOException e) {
+                // The next node deletes the rest.
+            }
+            OWN.remove(path.getFileName());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.hypha.blobs.internal;
+
+import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.SharedValueException;
+import dev.hypha.blobs.internal.Reply.Status;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Gatherers;
+
+/// Creates the shares of this node, and renews them while they are open. Thread safe.
+public final class OwnedShares {
+    private static final int RENEWALS_IN_GRACE = 10;
+    private static final int CLAIMS_OF_CALL = 1000;
+    private static final int FIRST_BYTES = 1 << 12;
+    private static final Duration WORKER_WAIT = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private final Workers workers;
+    private final ValueCodec values;
+    private final Leases leases;
+    private final Duration grace;
+    private final Set<Claim> open = ConcurrentHashMap.newKeySet();
+
+    /// Keeps a renewal from arriving after the time that `keepFor` has set.
+    private final Lock renewing = new ReentrantLock();
+
+    OwnedShares(Workers workers, ValueCodec values, Leases leases, Duration grace) {
+        this.workers = workers;
+        this.values = values;
+        this.leases = leases;
+        this.grace = grace;
+    }
+
+    Duration renewalPeriod() {
+        return grace.dividedBy(RENEWALS_IN_GRACE);
+    }
+
+    private Duration lifetime() {
+        return grace.plus(renewalPeriod());
+    }
+
+    /// Shares a value.
+    public OpenShare put(Object value) throws InterruptedException {
+        WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
+        out.writeValue(value);
+        ByteBuffer content = out.buffer().flip();
+        try {
+            return share(new Digest().add(content), false, Pieces.of(content));
+        } catch (IOException e) {
+            throw new UncheckedIOException("HYP-SHARE-005 " + e.getMessage(), e);
+        }
+    }
+
+    /// Shares the content of a file.
+    public OpenShare file(Path file) throws IOException, InterruptedException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException(file + " is not a regular file; pack a folder into one, or save a pipe's content");
+        }
+        Digest content = new Digest().addRest(file);
+        return share(content, true, Pieces.of(file, content.bytes()));
+    }
+
+    private OpenShare share(Digest content, boolean isFile, Pieces pieces) throws IOException, InterruptedException {
+        String secret = UUID.randomUUID().toString();
+        ValueKey key = ValueKey.of(secret, content.text(), content.bytes(), isFile);
+        OpenShare share = new OpenShare(this, key, secret);
+        Upload upload = new Upload(workers, new Offer(key.text(), lifetime(), Optional.empty()), key.bytes(), pieces);
+        open.add(share.claim()); // the first copy needs renewals while the second one is made
+        boolean isKept = false;
+        try {
+            Reply reply = upload.toFirstOf(awaitWorkers(key)).reply();
+            if (reply.status() == Status.DAMAGED) {
+                throw new IOException(
+                        "the bytes of " + key + " have changed on their way; share a file after it is complete");
+            } else if (reply.status() != Status.KEPT) {
+                throw new SharedValueException("HYP-SHARE-002 " + key + " cannot be stored: " + reply.text());
+            }
+            isKept = true;
+            return share;
+        } finally {
+            if (!isKept) {
+                share.close();
+            }
+        }
+    }
+
+    private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
+        long until = leases.now() + WORKER_WAIT.toMillis();
+        while (workers.active().isEmpty() && leases.now() < until) {
+            Thread.sleep(PAUSE);
+        }
+        return workers.activeFor(key);
+    }
+
+    void renew() throws InterruptedException {
+        renewing.lockInterruptibly();
+        try {
+            for (List<Claim> some :
+                    open.stream().gather(Gatherers.windowFixed(CLAIMS_OF_CALL)).toList()) {
+                var _ = workers.askAll(BlobFunctionsCalls.renew(some, lifetime()));
+            }
+        } finally {
+            renewing.unlock();
+        }
+    }
+
+    /// Returns whether a worker has the value.
+    boolean keepFor(Claim claim, Duration time) throws InterruptedException {
+        renewing.lockInterruptibly();
+        try {
+            boolean isKept = workers.askAll(BlobFunctionsCalls.renew(List.of(claim), time)).values().stream()
+                    .anyMatch(answer -> answer instanceof Outcome.Success(var found) && found > 0);
+            if (isKept) {
+                open.remove(claim);
+            }
+            return isKept;
+        } finally {
+            renewing.unlock();
+        }
+    }
+
+    /// A worker that misses this drops its copy when the time is over.
+    void close(Claim claim) {
+        if (!open.remove(claim)) {
+            return;
+        }
+        leases.end(ValueKey.parse(claim.key()));
+        try {
+            var _ = workers.askAll(BlobFunctionsCalls.renew(List.of(claim), Duration.ZERO));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the calls are on their way
+        } catch (IllegalStateException e) {
+            // The runtime is closed.
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.hypha.blobs.internal;
+
+import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.blobs.internal.Reply.Status;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/// Sends a blob to the first of some workers that takes it. Senders push, because nobody can call a client or a node
+/// that drains.
+record Upload(Workers workers, Offer offer, long bytes, Pieces pieces) {
+    /// How an upload has ended.
+    ///
+    /// @param reply `REFUSED` if any worker has refused and none keeps it; `ABSENT` if none has answered
+    /// @param keeper the worker that keeps the value
+    record Result(Reply reply, Optional<NodeId> keeper) {}
+
+    /// @throws IOException if the pieces cannot be read
+    Result toFirstOf(List<NodeId> candidates) throws IOException, InterruptedException {
+        Reply worst = new Reply(Status.ABSENT, "no worker is connected; start one");
+        for (NodeId worker : candidates) {
+            Reply reply = to(worker);
+            if (reply.status() != Status.REFUSED && reply.status() != Status.ABSENT) {
+                return new Result(reply, Optional.of(worker).filter(_ -> reply.status() == Status.KEPT));
+            }
+            worst = worst.status() == Status.REFUSED ? worst : reply;
+        }
+        return new Result(worst, Optional.empty());
+    }
+
+    private Reply to(NodeId worker) throws IOException, InterruptedException {
+        Reply begun = await(workers.ask(worker, BlobFunctionsCalls.offer(offer).within(Workers.QUESTION)));
+        if (begun.status() != Status.GO_ON) {
+            return begun;
+        }
+        Deque<JoinHandle<Reply>> sent = new ArrayDeque<>();
+        try {
+            for (long offset = 0; offset < bytes || !sent.isEmpty(); ) {
+                if (offset < bytes && sent.size() < Pieces.WINDOW) {
+                    var write = BlobFunctionsCalls.write(begun.text(), offset, pieces.read(offset));
+                    sent.add(workers.ask(worker, write.within(Pieces.TIMEOUT)));
+                    offset += Pieces.BYTES;
+                } else {
+                    Reply written = await(sent.remove());
+                    if (written.status() != Status.GO_ON) {
+                        return written;
+                    }
+                }
+            }
+        } finally {
+            sent.forEach(JoinHandle::cancel);
+        }
+        // Without a deadline: the worker first sends the blob to a second one.
+        return await(workers.ask(worker, BlobFunctionsCalls.finish(begun.text())));
+    }
+
+    private static Reply await(JoinHandle<Reply> handle) throws InterruptedException {
+        return switch (handle.outcome()) {
+            case Outcome.Success(var reply) -> reply;
+            case Outcome.Failed(var _, var failure) ->
+                new Reply(failure instanceof Failure.Denied ? Status.REFUSED : Status.ABSENT, failure.message());
+        };
+    }
+}

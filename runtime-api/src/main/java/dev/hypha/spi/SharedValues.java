@@ -1,0 +1,40 @@
+package dev.hypha.spi;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.Shared;
+import dev.hypha.SharedValueException;
+import dev.hypha.spi.internal.Services;
+import java.util.List;
+
+/// Reads [Shared] values. The artifact `blobs` lists its implementation in `META-INF/services`. Not for
+/// applications.
+public abstract class SharedValues {
+    /// Bound while values are encoded for a store that outlasts shared values. The codec then refuses references.
+    public static final ScopedValue<Boolean> STORING = ScopedValue.newInstance();
+
+    private static final class Found {
+        static final List<SharedValues> ALL = Services.load(SharedValues.class);
+    }
+
+    /// For implementations.
+    protected SharedValues() {}
+
+    /// Returns the implementation.
+    ///
+    /// @return the same object on each call
+    public static SharedValues find() {
+        if (Found.ALL.isEmpty()) {
+            throw new SharedValueException(
+                    "HYP-SHARE-003 this node cannot read shared values; add dev.hypha:blobs to its class path");
+        }
+        return Found.ALL.getFirst();
+    }
+
+    /// Does what [Shared#get] describes, on the node of a runtime.
+    ///
+    /// @param runtime the runtime of the running call
+    /// @param shared the reference
+    /// @param <T> the type of the value
+    /// @return the value
+    public abstract <T> T get(DistributedRuntime runtime, Shared<T> shared);
+}
