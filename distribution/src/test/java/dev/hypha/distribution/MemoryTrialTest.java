@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.Outcome.Failed;
+import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import java.nio.file.Files;
@@ -49,11 +50,12 @@ class MemoryTrialTest {
             clients.add(ClusterRuntime.builder().config(config).start());
         }
         for (int kilobytes : new int[] {40, 1024, 3000, 8192, 30_000, 200_000, 8192, 1024}) {
-            Map<String, Integer> outcomes = flood(kilobytes);
+            Map<String, Integer> outcomes = flood(kilobytes, Placement.ANY.orReject());
             System.out.println("trial: calls of " + kilobytes + " KiB: " + outcomes);
             assertEquals(
                     kilobytes < 200_000 ? Set.of("Success", "Rejected") : Set.of("Rejected"), outcomes.keySet(), log());
         }
+        assertEquals(Set.of("Success"), flood(3000, Placement.ANY).keySet(), "other calls wait for room");
         System.out.print("trial: peak of the process "
                 + Programs.run("docker", "exec", container, "grep", "VmHWM", "/proc/1/status"));
         Programs.run("docker", "stop", container);
@@ -65,8 +67,8 @@ class MemoryTrialTest {
     }
 
     /// Sends 1.2 GB in calls that keep their argument for a second and return it.
-    private Map<String, Integer> flood(int kilobytes) throws InterruptedException {
-        Call<byte[]> call = WorkCalls.echo(new byte[kilobytes << 10], 1000);
+    private Map<String, Integer> flood(int kilobytes, Placement placement) throws InterruptedException {
+        Call<byte[]> call = WorkCalls.echo(new byte[kilobytes << 10], 1000).on(placement);
         List<JoinHandle<byte[]>> calls = IntStream.range(0, 1_200_000 / kilobytes)
                 .mapToObj(n -> clients.get(n % CLIENTS).spawn(call))
                 .toList();
