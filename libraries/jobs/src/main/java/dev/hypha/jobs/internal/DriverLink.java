@@ -211,6 +211,10 @@ public final class DriverLink implements AutoCloseable {
     public void ended(JobEnding end) throws InterruptedException {
         close();
         try {
+            MasterRequest.Report last = report();
+            if (!last.lines().isEmpty()) { // the log of a job that has ended takes no more lines
+                client.ask(last, FAREWELL);
+            }
             while (client.ask(new MasterRequest.Ended(id, end), FAREWELL)
                             instanceof MasterAnswer.Noted(DriverOrder unheardOf)
                     && unheardOf == DriverOrder.GO) {
