@@ -120,7 +120,7 @@ usage_trial() {
 Usage: ./hypha trial [--short] [--seed N] [SCENARIO]
 
 Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
-if one fails. It also runs the tests that are too long for the build. All together take about an hour, on a machine that
+if one fails. It also runs the tests that are too long for the build. All together take about two hours, on a machine that
 does nothing else.
 
   --short         runs the short forms, and judges no times 
