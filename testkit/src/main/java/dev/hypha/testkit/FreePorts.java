@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// Finds ports for servers that cannot choose one themselves, and for nodes whose address must be known before they
@@ -11,22 +13,46 @@ import java.util.concurrent.ThreadLocalRandom;
 ///
 /// The ports lie below those that systems give to outgoing connections. A port from that range may be in use again
 /// before the server starts.
+///
+/// A port is not returned again while its server starts, also not in another process. For that, ports are even, and the
+/// process holds the UDP port above each of its last 500.
 public final class FreePorts {
     private static final int FIRST = 15_000;
     private static final int END = 30_000;
+    private static final int MOST_CLAIMS = 500;
+    private static final Queue<DatagramSocket> CLAIMS = new ArrayDeque<>();
 
     private FreePorts() {}
 
     /// Returns a port that is free on loopback, for TCP and for UDP.
     ///
     /// @return the port
-    public static int next() {
+    public static synchronized int next() {
+        if (CLAIMS.size() == MOST_CLAIMS) {
+            CLAIMS.remove().close();
+        }
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
-            if (isFree(port)) {
+            int port = 2 * ThreadLocalRandom.current().nextInt(FIRST / 2, END / 2);
+            if (claim(port)) {
                 return port;
             }
         }
+    }
+
+    /// The claim comes first, as the test of a port would disturb the server that it was given to.
+    private static boolean claim(int port) {
+        DatagramSocket claim;
+        try {
+            claim = new DatagramSocket(port + 1, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            return false;
+        }
+        if (isFree(port)) {
+            CLAIMS.add(claim);
+            return true;
+        }
+        claim.close();
+        return false;
     }
 
     private static boolean isFree(int port) {
