@@ -46,6 +46,8 @@
     <module>testkit-cluster</module>
     <module>libraries/blobs</module>
     <module>integrations/coordination-ratis</module>
+    <module>libraries/units</module>
+    <module>libraries/wasm</module>
     <module>integrations/coordination-etcd</module>
     <module>integrations/coordination-redis</module>
     <module>integrations/observability-prometheus</module>
@@ -61,6 +63,7 @@
     <module>libraries/rollout</module>
     <module>libraries/rollout-console</module>
     <module>libraries/durable-console</module>
+    <module>libraries/units-console</module>
     <module>libraries/stream</module>
     <module>fuzz</module>
     <module>libraries/stream-rocksdb</module>
@@ -106,6 +109,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <fory.version>1.6.0</fory.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <endive.version>1.0.0</endive.version>
     <jackson.version>2.22.4</jackson.version>
     <javapoet.version>0.22.0</javapoet.version>
     <jacoco.version>0.8.15</jacoco.version>
@@ -211,6 +215,26 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>compiler</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>wasi</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.roastedroot</groupId>
+        <artifactId>zerofs</artifactId>
+        <version>0.1.0</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

@@ -162,6 +162,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>wasm</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -174,6 +179,17 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>../samples/src/main/resources/dev/hypha/samples/wasm</directory>
+        <includes>
+          <include>words-c.wasm</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

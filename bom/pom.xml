@@ -208,6 +208,21 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>units</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>wasm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>units-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>durable</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Puts the user's jars around Hypha's own, which are in OWN_CLASS_PATH. ClassPathCheck in the module cli then says what
-# is wrong with them.
+# Puts the user's jars after Hypha's own, which are in OWN_CLASS_PATH. ClassPathCheck in the module cli then says what
+# is wrong with them, and gives the functions their own versions of libraries.
 
 # The entries of --class-path, each with a colon after it.
 GIVEN=''
@@ -47,7 +47,7 @@ unpack_boot_jars() {
         sed -n 's/^unpacked: //p' # the JVM prints its own warnings here too
 }
 
-# Leaves the whole class path in CLASS_PATH: GIVEN, Hypha's own, and then the entries of the argument, if there is one.
+# Leaves the whole class path in CLASS_PATH: Hypha's own, GIVEN, and then the entries of the argument, if there is one.
 join_class_path() {
     local after="${1:-}" unpacked
     find_boot_jars "$GIVEN$after"
@@ -61,5 +61,5 @@ join_class_path() {
     fi
     [[ -z "$GIVEN" ]] || JVM_OPTIONS+=("-Dhypha.class-path.given=${GIVEN%:}")
     [[ -z "$after" ]] || JVM_OPTIONS+=("-Dhypha.class-path.after=$after")
-    CLASS_PATH="$GIVEN$OWN_CLASS_PATH${after:+:$after}"
+    CLASS_PATH="$OWN_CLASS_PATH${GIVEN:+:${GIVEN%:}}${after:+:$after}"
 }

@@ -41,7 +41,7 @@ class_path_help() {
     case "$1" in
         node | console | *.submit)
             printf '\n%s\n%s\n' 'More jars, with your functions and programs:' \
-                "      --class-path JARS   Separated as in a Java class path; they come first." ;;
+                "      --class-path JARS   Separated as in a Java class path." ;;
     esac
 }
 
@@ -90,6 +90,8 @@ has a task that hangs and some that fail, and the console has a button that kill
 no process or file remains.
 
   --class-path JARS  your own functions, separated as in a Java class path
+  --unit [NAME=]FILES
+                     jars, folders of classes or a WebAssembly module to deploy, and again whenever they change
   --nodes N          how many workers, 1 to 16 (default 3)
   --port PORT        the port of the console (default 7100, or any free one if that is taken)
   --no-load          start no tasks
@@ -139,6 +141,8 @@ does nothing else.
   driverKilled, driverPaused, planPaused, planCancelled, planFailed, plansOfThreeNodes, consumerKilled, nodesAreReplaced
                   rollouts
   shared          shared values of 50 MB, 20,000 shares, and a file of 1 GB on workers with a heap of 256 MB
+  metaspace, greedyModules, mutatedModules
+                  200 deployments of a unit; WebAssembly modules that take all they can, or are damaged
   durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams
@@ -180,6 +184,8 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
               what a node costs among 10 and 100, and how soon they notice a death
   durable [--short]
               durable calls on PostgreSQL, against a bare SQL loop and db-scheduler
+  code        shared values, units and WebAssembly, against plain calls, a bare socket and bare Endive
+  shared      10,000 calls that read one value of 50 MB, against Hazelcast's near cache
   coordination
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls
   rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale

@@ -92,6 +92,20 @@ const scenarios = {
     await page.getByRole("heading", { name: "refund/12 succeeded" }).waitFor();
   },
 
+  async units() {
+    await page.goto(address.href);
+    await open("Code and values");
+    await page.getByRole("cell", { name: "shop", exact: true }).waitFor();
+    await link("words:1").waitFor();
+    await inspect(page, "units");
+    await link("words:1").click();
+    await page.getByLabel("Input").fill("<b>to</b> be");
+    await press("Call");
+    await page.locator("pre").getByText(/^\d$/).waitFor();
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "units-phone");
+  },
+
   async stream(job) {
     await page.goto(address.href);
     await open("Jobs");

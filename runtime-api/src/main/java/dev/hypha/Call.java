@@ -135,6 +135,24 @@ public final class Call<R> {
         return new Call<>(function, arguments, options, notes.withName(name));
     }
 
+    /// The same call, in a unit of code that was deployed to the cluster; the guide is `docs/units.md`. The call keeps
+    /// its version for all attempts. A call that the code of a unit makes runs in the same version, unless it names
+    /// another one.
+    ///
+    /// @param unit `shop` for the version that is active when the call is spawned, or `shop:2`
+    /// @return the new call
+    /// @throws IllegalArgumentException if the text names no unit
+    public Call<R> in(String unit) {
+        return new Call<>(function, arguments, options, notes.withUnit(unit));
+    }
+
+    /// The unit that was given to [#in]. In a failure, it has the version that was chosen.
+    ///
+    /// @return empty for a function of the class path
+    public Optional<String> unit() {
+        return notes.unit();
+    }
+
     private Call<R> with(CallOptions changed) {
         return new Call<>(function, arguments, changed, notes);
     }
@@ -197,6 +215,8 @@ public final class Call<R> {
 
     /// The function's name, and the call's name if it has one.
     String title() {
-        return notes.name().map(name -> function.name() + " [" + name + "]").orElse(function.name());
+        return function.name()
+                + notes.unit().map(unit -> " in " + unit).orElse("")
+                + notes.name().map(name -> " [" + name + "]").orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import dev.hypha.spi.UnitNames;
 import java.util.Optional;
 
 /// What a [Call] has in addition to its [CallOptions]. They are separate because programs rely on the components of
@@ -8,11 +9,13 @@ import java.util.Optional;
 /// @param name the name that the caller gave the call, or empty
 /// @param retries the retry rules; the options contain only their policy
 /// @param prioritized whether the caller has set a priority, which may be 0
-record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized) {
+/// @param unit the unit of code in which the call runs, or empty
+record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized, Optional<String> unit) {
     /// The longest name, in characters; longer names are cut.
     static final int NAME_LENGTH_MAX = 256;
 
-    static final CallNotes NONE = new CallNotes(Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false);
+    static final CallNotes NONE =
+            new CallNotes(Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false, Optional.empty());
 
     private static final String CUT = "…";
 
@@ -21,15 +24,19 @@ record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized)
         if (line.isEmpty()) {
             throw new IllegalArgumentException("the name of a call must not be blank, was \"" + changed + "\"");
         }
-        return new CallNotes(Optional.of(line), retries, prioritized);
+        return new CallNotes(Optional.of(line), retries, prioritized, unit);
     }
 
     CallNotes withRetries(RetryRules changed) {
-        return new CallNotes(name, changed, prioritized);
+        return new CallNotes(name, changed, prioritized, unit);
     }
 
     CallNotes withPriority() {
-        return new CallNotes(name, retries, true);
+        return new CallNotes(name, retries, true, unit);
+    }
+
+    CallNotes withUnit(String changed) {
+        return new CallNotes(name, retries, prioritized, Optional.of(UnitNames.checked(changed)));
     }
 
     /// Makes the name a single line, because logs and tables show it in one line.

@@ -33,6 +33,7 @@ class BenchmarksTest {
             FanOut                                          | ratio
             ClusterGrowth                                   | of a stop
             DurableSpeed --short                            | submit to result
+            CodeSpeed                                       | a metered sieve
             CoordinationSpeed                               | first write after a killed leader
             ObservationOverhead                             | Processor time of a call
             """)

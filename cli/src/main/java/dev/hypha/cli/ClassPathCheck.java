@@ -11,18 +11,21 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// Says at the start what Java would keep quiet about: entries of the class path that it ignores, and packages of the
-/// user that Hypha has too. The script `hypha` names the user's entries in system properties.
+/// Says at the start what Java would keep quiet about: entries of the class path that it ignores, and packages in which
+/// Hypha's version wins. If the user has other versions of Hypha's libraries, it gives the functions a
+/// [FunctionsLoader]. The script `hypha` names the user's entries in system properties.
 ///
-/// It uses no library, not even the log, because the user's jars may have replaced any.
+/// It does not use the log, whose format is not known yet.
 final class ClassPathCheck {
     static final String UNUSABLE = "HYP-PATH-001";
 
-    /// The entries of `--class-path`, which precede Hypha's.
+    /// The entries of `--class-path`, which follow Hypha's.
     static final String GIVEN = "hypha.class-path.given";
-    /// The entries that follow Hypha's.
+    /// The entries that follow these.
     static final String AFTER = "hypha.class-path.after";
     /// The folder of [BootJars], which is among the latter.
     static final String UNPACKED = "hypha.class-path.unpacked";
@@ -32,8 +35,7 @@ final class ClassPathCheck {
 
     private final Properties properties;
     private final List<String> warnings = new ArrayList<>();
-    private final List<String> copies = new ArrayList<>();
-    private final List<String> inBootJars = new ArrayList<>();
+    private Optional<FunctionsLoader> isolation = Optional.empty();
     private final List<ClassPathEntry> before;
     private final List<ClassPathEntry> after;
     private final Set<Path> seen = new HashSet<>();
@@ -71,9 +73,10 @@ final class ClassPathCheck {
             if (System.getProperty(UNPACKED) != null) {
                 UnpackedFolders.keep(Path.of(System.getProperty(UNPACKED)));
             }
-            // Other commands load nothing of the user's that follows Hypha's jars.
+            // Other commands load nothing from the folder of functions.
             if (serves || words.contains("submit") || System.getProperty(GIVEN) != null) {
                 UNPRINTED.addAll(check.warnings());
+                check.isolation().ifPresent(FunctionsLoader::install);
             }
         } catch (IOException e) {
             UNPRINTED.add(UNUSABLE + " the class path could not be checked: " + e);
@@ -122,39 +125,47 @@ final class ClassPathCheck {
         if (before.isEmpty() && after.isEmpty()) {
             return warnings;
         }
-        SharedPackages shared = new SharedPackages(ClassPathEntry.of(properties.getProperty("java.class.path")).stream()
+        List<ClassPathEntry> user = new ArrayList<>();
+        addWithNamed(Stream.concat(before.stream(), after.stream()).toList(), user);
+        List<ClassPathEntry> all = ClassPathEntry.of(properties.getProperty("java.class.path"));
+        Predicate<ClassPathEntry> isOwn = entry -> !seen.contains(absolute(entry));
+        SharedPackages shared = new SharedPackages(all.stream()
                 .takeWhile(entry -> !after.contains(entry)) // only samples follow these
-                .filter(entry -> !seen.contains(absolute(entry)))
+                .filter(isOwn)
                 .toList());
-        compare(before, true, shared);
-        compare(after, false, shared);
-        if (!inBootJars.isEmpty()) {
-            warnings.add(SharedPackages.CODE + " your Spring Boot jar has other versions of Hypha's libraries; Hypha's"
-                    + " win, so functions that need yours may fail with NoSuchMethodError. These contain the same"
-                    + " packages: " + String.join("; ", inBootJars));
-        }
-        if (!copies.isEmpty()) {
-            warnings.add(SharedPackages.CODE + " Hypha has the same version of " + SharedPackages.some(copies)
-                    + ", so it does not matter which wins; leave yours out, or they will differ after an upgrade");
+        FunctionsLoader loader =
+                new FunctionsLoader(user, all.stream().filter(isOwn).toList());
+        String unpacked = properties.getProperty(UNPACKED);
+        for (ClassPathEntry entry : user) {
+            SharedPackages.Overlap overlap = shared.with(entry);
+            if (overlap.packages().isEmpty() || overlap.isCopy()) {
+                continue;
+            }
+            if (!overlap.only(name -> !loader.shares(name)).packages().isEmpty()) {
+                isolation = Optional.of(loader);
+            }
+            // An application cannot leave Hypha out, and runs with later versions of it too.
+            boolean isApplication = unpacked != null && entry.path().startsWith(unpacked);
+            SharedPackages.Overlap lost = overlap.only(name -> loader.shares(name)
+                    && !name.startsWith("com/fasterxml/") // only if Hypha's are newer
+                    && !(isApplication && (name + "/").startsWith("dev/hypha/")));
+            if (!lost.packages().isEmpty()) {
+                warnings.add(lost.warning(isApplication ? entry.name() : entry.toString()));
+            }
         }
         return warnings;
     }
 
-    private void compare(List<ClassPathEntry> entries, boolean userWins, SharedPackages shared) throws IOException {
-        String unpacked = properties.getProperty(UNPACKED);
+    /// The loader that the functions need, after [#warnings]; empty if the class path serves them as it is.
+    Optional<FunctionsLoader> isolation() {
+        return isolation;
+    }
+
+    private void addWithNamed(List<ClassPathEntry> entries, List<ClassPathEntry> all) throws IOException {
         for (ClassPathEntry entry : entries) {
-            SharedPackages.Overlap overlap = shared.with(entry);
-            if (unpacked != null && entry.path().startsWith(unpacked)) {
-                // An application cannot leave copies out, and runs with later versions of Hypha too.
-                if (!overlap.packages().isEmpty() && !overlap.isHyphaItself() && !overlap.isCopy()) {
-                    inBootJars.add(overlap.jars(entry.name()));
-                }
-            } else if (overlap.isCopy()) {
-                copies.add(entry.toString());
-            } else if (!overlap.packages().isEmpty()) {
-                warnings.add(overlap.warning(userWins));
-            }
-            compare(entry.named().stream().filter(it -> seen.add(absolute(it))).toList(), userWins, shared);
+            all.add(entry);
+            addWithNamed(
+                    entry.named().stream().filter(it -> seen.add(absolute(it))).toList(), all);
         }
     }
 

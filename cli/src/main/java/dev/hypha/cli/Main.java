@@ -13,6 +13,7 @@ import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.task.TaskGroup;
+import dev.hypha.cli.internal.unit.UnitGroup;
 import dev.hypha.cli.internal.value.ValueGroup;
 import java.util.List;
 import picocli.CommandLine;
@@ -31,6 +32,7 @@ public final class Main {
             new PolicyGroup(),
             new DurableGroup(),
             new ValueGroup(),
+            new UnitGroup(),
             new JobGroup(),
             new PlanGroup(),
             new CoordinationGroup());

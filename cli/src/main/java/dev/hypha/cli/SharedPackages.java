@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/// Finds the packages that both a jar of the user and one of Hypha contain. They share one class loader, so only one
-/// version of each class is loaded.
+/// Finds the packages that both a jar of the user and one of Hypha contain.
 final class SharedPackages {
     static final String CODE = "HYP-PATH-002";
     private static final int NAMED_MAX = 3;
@@ -45,25 +45,26 @@ final class SharedPackages {
             return false;
         }
 
-        boolean isHyphaItself() {
-            return packages.values().stream()
-                    .flatMap(Set::stream)
-                    .allMatch(name -> (name + "/").startsWith("dev/hypha/"));
+        Overlap only(Predicate<String> some) {
+            Map<ClassPathEntry, NavigableSet<String>> left = new LinkedHashMap<>();
+            packages.forEach((jar, names) -> names.stream()
+                    .filter(some)
+                    .forEach(name ->
+                            left.computeIfAbsent(jar, _ -> new TreeSet<>()).add(name)));
+            return new Overlap(user, left);
         }
 
-        String warning(boolean userWins) {
+        String warning(String userName) {
             NavigableSet<String> all = new TreeSet<>();
             packages.values().forEach(all::addAll);
-            return CODE + " " + jars(user.toString()) + " both contain the package "
+            return CODE + " " + jars(userName) + " both contain the package "
                     + all.first().replace('/', '.') + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : "")
-                    + (userWins
-                            ? "; yours wins, so Hypha itself may fail or stop logging"
-                            : "; Hypha's wins, so your functions may fail with NoSuchMethodError")
-                    + "; build with Hypha's version and leave yours out, or relocate yours to another package";
+                    + "; Hypha's wins, because your functions share it with Hypha, so they may fail with"
+                    + " NoSuchMethodError; build with Hypha's version, and leave yours out";
         }
 
         /// Names the jars of both sides.
-        String jars(String userName) {
+        private String jars(String userName) {
             return userName + " and Hypha's "
                     + some(packages.keySet().stream()
                             .map(Overlap::ownName)

@@ -39,38 +39,52 @@ class ClassPathCheckTest {
     }
 
     @Test
-    void aSharedPackageNamesBothJarsAndTheWinner() throws IOException {
+    void functionsGetTheirOwnVersionOfALibraryAndWhatTheyLackFromHypha() throws IOException {
         Path mine = jar("functions/io-3.jar", "org/io/Newer.class", "org/io/input/Reader.class", "org/other/A.class");
-        String both = "HYP-PATH-002 " + mine + " and Hypha's io-2.jar both contain the package org.io and 1 more; ";
+        for (ClassPathCheck check : List.of(check(null, folder + "/functions/*"), check(mine.toString(), null))) {
+            assertEquals(List.of(), check.warnings());
+            try (FunctionsLoader loader = check.isolation().orElseThrow()) {
+                assertTrue(loader.getResource("org/io/input/Reader.class")
+                        .toString()
+                        .contains("io-3.jar"));
+                assertTrue(loader.getResource("org/io/Files.class").toString().contains("io-2.jar"));
+            }
+        }
+    }
 
-        assertOneWarning(check(null, folder + "/functions/*"), both + "Hypha's wins");
-        assertOneWarning(check(mine.toString(), null), both + "yours wins");
+    @Test
+    void aPackageThatFunctionsShareWithHyphaNamesBothJarsAndTheWinner() throws IOException {
+        own = jar("lib/slf4j-2.jar", "org/slf4j/Logger.class", "org/slf4j/spi/A.class");
+        Path mine = jar("slf4j-1.jar", "org/slf4j/Logger.class", "org/slf4j/spi/A.class");
+        assertOneWarning(
+                check(mine.toString(), null),
+                "HYP-PATH-002 " + mine + " and Hypha's slf4j-2.jar both contain the package org.slf4j and 1 more;"
+                        + " Hypha's wins");
     }
 
     @Test
     void neighbouringPackagesAndCommonFilesAreNoConflict() throws IOException {
         Path mine = jar("shop.jar", "org/Shop.class", "org/io/more/A.class", "org/io/a.txt", "module-info.class");
 
-        assertEquals(List.of(), check(mine.toString(), folder + "/empty/*").warnings());
+        assertFalse(isolates(check(mine.toString(), folder + "/empty/*")));
     }
 
     @Test
     void foldersAndJarsThatAManifestNamesAreCheckedToo() throws IOException {
         Files.createFile(
                 Files.createDirectories(folder.resolve("classes/org/io")).resolve("Files.class"));
-        assertOneWarning(check(folder + "/classes", null), "HYP-PATH-002 " + folder + "/classes and Hypha's io-2.jar");
-
-        Path library = jar("libs/io-1.jar", "org/io/Files.class");
+        assertTrue(isolates(check(folder + "/classes", null)));
+        jar("libs/io-1.jar", "org/io/Files.class");
         Path application =
                 write("app.jar", Map.of("META-INF/MANIFEST.MF", bytes("Class-Path: app.jar gone.jar libs/io-1.jar\n")));
-        assertOneWarning(check(application.toString(), null), "HYP-PATH-002 " + library);
+        assertTrue(isolates(check(application.toString(), null)));
     }
 
     @Test
-    void aCopyOfHyphasJarIsSaidToBeHarmless() throws IOException {
+    void aCopyOfHyphasJarChangesNothing() throws IOException {
         Path copy = Files.copy(own, folder.resolve("copy.jar"));
 
-        assertOneWarning(check(copy.toString(), null), "HYP-PATH-002 Hypha has the same version of " + copy);
+        assertFalse(isolates(check(copy.toString(), null)));
     }
 
     @Test
@@ -116,7 +130,7 @@ class ClassPathCheckTest {
     }
 
     @Test
-    void springBootJarsAreUnpackedAndOnlyTheirOtherVersionsAreWarnedOf() throws IOException {
+    void springBootJarsAreUnpackedAndGetTheirOwnLibraries() throws IOException {
         String services = "BOOT-INF/classes/META-INF/services/Catalogue";
         Path shop = write(
                 "shop.jar",
@@ -133,11 +147,7 @@ class ClassPathCheckTest {
 
         assertEquals("shop.A\nbank.B", Files.readString(unpacked.resolve("classes/META-INF/services/Catalogue")));
         properties.setProperty(ClassPathCheck.UNPACKED, unpacked.toString());
-        assertOneWarning(
-                check(shop.toString(), unpacked + "/classes:" + unpacked + "/lib/*"),
-                "HYP-PATH-002 your Spring Boot jar has other versions");
-        String warning = check(null, unpacked + "/lib/*").warnings().getFirst();
-        assertTrue(warning.endsWith("packages: io-1.jar and Hypha's io-2.jar"), warning);
+        assertTrue(isolates(check(shop.toString(), unpacked + "/classes:" + unpacked + "/lib/*")));
     }
 
     @Test
@@ -146,6 +156,11 @@ class ClassPathCheckTest {
 
         assertThrows(ZipException.class, () -> BootJars.unpack(List.of(jar), folder.resolve("unpacked")));
         assertFalse(Files.exists(folder.resolve("outside")));
+    }
+
+    private static boolean isolates(ClassPathCheck check) throws IOException {
+        assertEquals(List.of(), check.warnings());
+        return check.isolation().isPresent();
     }
 
     private static void assertOneWarning(ClassPathCheck check, String beginning) throws IOException {
@@ -165,7 +180,7 @@ class ClassPathCheckTest {
         }
         all.setProperty(
                 "java.class.path",
-                Stream.of(given, own.toString(), after)
+                Stream.of(own.toString(), given, after)
                         .flatMap(Stream::ofNullable)
                         .flatMap(part -> ClassPathEntry.of(part).stream())
                         .map(ClassPathEntry::toString)

@@ -162,11 +162,11 @@ class StartScriptTest {
     }
 
     @Test
-    void theUsersJarsComeFirstAndAreNamedForTheCheck() throws IOException, InterruptedException {
+    void theUsersJarsComeLastAndAreNamedForTheCheck() throws IOException, InterruptedException {
         String said = shell("./hypha console --peer x --class-path shop.jar");
 
-        assertTrue(said.contains("-Dhypha.class-path.given=shop.jar -cp shop.jar:" + project), said);
-        assertTrue(said.endsWith("dev.hypha.cli.Main console --peer x\n"), said);
+        assertTrue(said.contains("-Dhypha.class-path.given=shop.jar -cp " + project), said);
+        assertTrue(said.endsWith(":shop.jar dev.hypha.cli.Main console --peer x\n"), said);
     }
 
     @Test

@@ -4,7 +4,13 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.apache.fory.serializer.Serializers;
+import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
 /// Writes and reads values of catalogued types with Apache Fory.
@@ -20,6 +26,7 @@ public final class ForyCodec implements ValueCodec {
     private static final byte NULL_HEADER = 0;
     private static final byte NULL_FLAG = -3;
 
+    private final CatalogueSet catalogues;
     private final TypeTable types;
     private final StandIns standIns = new StandIns();
     private final CodecLimits limits;
@@ -41,16 +48,18 @@ public final class ForyCodec implements ValueCodec {
     /// @param limits the limits for values
     /// @throws IllegalStateException if two types have the same id on the wire
     public ForyCodec(CatalogueSet catalogues, CodecLimits limits) {
-        this(catalogues, limits, true);
+        this(catalogues, limits, true, List.of());
     }
 
-    private ForyCodec(CatalogueSet catalogues, CodecLimits limits, boolean generatesCode) {
+    private ForyCodec(
+            CatalogueSet catalogues, CodecLimits limits, boolean generatesCode, List<ClassLoader> unloadable) {
+        this.catalogues = catalogues;
         JdkAccess.warnIfDenied();
         this.limits = limits;
         types = new TypeTable(catalogues);
         shapes = new Shapes(types);
         gauge = new Gauge(shapes, limits);
-        ForyFactory factory = new ForyFactory(types, standIns, limits, generatesCode);
+        ForyFactory factory = new ForyFactory(types, standIns, limits, generatesCode, unloadable);
         Nesting[] nestings = new Nesting[CODEC_NESTING_MAX + 1];
         for (int level = 0; level < nestings.length; level++) {
             nestings[level] = new Nesting(this, level);
@@ -66,9 +75,47 @@ public final class ForyCodec implements ValueCodec {
     /// @param catalogues the catalogues with the types that it supports
     /// @return a codec that is faster for the first value of a class, and slower for all further ones
     public static ForyCodec forFewValues(CatalogueSet catalogues) {
-        ForyCodec codec = new ForyCodec(catalogues, CodecLimits.DEFAULTS, false);
+        ForyCodec codec = new ForyCodec(catalogues, CodecLimits.DEFAULTS, false, List.of());
         Thread.ofPlatform().daemon().name("hypha-codec-start").start(() -> codec.decoders.give(codec.decoders.take()));
         return codec;
+    }
+
+    /// Creates a codec for classes that will be unloaded. Call [#forgetClasses] when it is no longer used.
+    ///
+    /// @param catalogues the catalogues with the types that it supports
+    /// @param classes the loader of these types, which must find Fory's classes
+    /// @return the codec
+    public static ForyCodec forUnloadable(CatalogueSet catalogues, ClassLoader classes) {
+        return new ForyCodec(catalogues, CodecLimits.DEFAULTS, true, List.of(classes));
+    }
+
+    /// Empties two static caches of Fory, whose soft references keep classes until memory is short. Codecs that are in
+    /// use fill them again.
+    public static void forgetClasses() {
+        Descriptor.clearDescriptorCache();
+        try {
+            // It has the constructors of generated classes, and no method that empties it.
+            Object cache = accessible(Serializers.class, "CTR_MAP").get(null);
+            if (cache != null && accessible(cache.getClass(), "cache").get(cache) instanceof Map<?, ?> constructors) {
+                constructors.clear();
+            }
+        } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+            // With another version of Fory, the classes are unloaded when memory is short.
+        }
+    }
+
+    private static Field accessible(Class<?> owner, String name) throws NoSuchFieldException {
+        Field field = owner.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    /// Returns a codec for the results of code that is replaced again and again. It reads any number of versions of a
+    /// type, and generates no code for those beyond [CodecLimits#versionsMax].
+    ///
+    /// @return a codec that begins as this one
+    public ValueCodec renewing() {
+        return new RenewingCodec(this, () -> new ForyCodec(catalogues, limits, false, List.of()));
     }
 
     /// Generates the code for all types of the catalogues, so that no call has to wait for it. This takes about

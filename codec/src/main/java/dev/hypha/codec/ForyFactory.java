@@ -3,7 +3,10 @@ package dev.hypha.codec;
 import dev.hypha.spi.WireCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.fory.Fory;
+import org.apache.fory.codegen.CodeGenerator;
 import org.apache.fory.config.Config;
 import org.apache.fory.logging.LogLevel;
 import org.apache.fory.logging.LoggerFactory;
@@ -28,10 +31,19 @@ final class ForyFactory {
     private final CodecLimits limits;
     private final StandIns standIns;
     private final boolean generatesCode;
+    private final Map<ClassLoader, CodeGenerator> generators;
     private final SharedRegistry writers = new SharedRegistry();
     private final SharedRegistry readers = new SharedRegistry();
 
-    ForyFactory(TypeTable types, StandIns standIns, CodecLimits limits, boolean generatesCode) {
+    /// @param unloadable the class loaders that must not outlive the codec. Fory's own generator for a loader stays
+    ///     behind a static soft reference
+    ForyFactory(
+            TypeTable types,
+            StandIns standIns,
+            CodecLimits limits,
+            boolean generatesCode,
+            List<ClassLoader> unloadable) {
+        this.generators = unloadable.stream().collect(Collectors.toMap(each -> each, CodeGenerator::new));
         this.generatesCode = generatesCode;
         this.types = types;
         this.standIns = standIns;
@@ -76,6 +88,7 @@ final class ForyFactory {
                 .withMaxAverageSchemaVersionsPerType(limits.versionsMax())
                 .build();
         ClassResolver resolver = (ClassResolver) fory.getTypeResolver();
+        generators.forEach(resolver::setCodeGenerator);
         refuseOthers(resolver, fory.getConfig());
         types.ids().forEach((type, id) -> {
             if (!resolver.isRegistered(type)) {

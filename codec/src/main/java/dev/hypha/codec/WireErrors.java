@@ -96,6 +96,10 @@ final class WireErrors {
         return new WireException(MALFORMED + otherwise + ": " + rootOf(thrown), thrown);
     }
 
+    static boolean isTooManyVersions(WireException refusal) {
+        return refusal.getCause() instanceof ForyException cause && isVersionLimit(cause);
+    }
+
     private static WireException unknownType(Throwable thrown) {
         return new WireException(
                 NOT_CATALOGUED

@@ -38,6 +38,11 @@ class ArchitectureTest {
             # Commands and screens show more of graph jobs than programs can ask for.
             graph.internal.cluster.GraphMaster: cli graph-console
 
+            # Units travel like shared values.
+            blobs.internal.Digest: units
+            blobs.internal.Pieces: units
+            blobs.internal.Workers: units
+
             # Tests move the clock of durable calls.
             durable.internal.TestClock: testkit-cluster
 

@@ -64,6 +64,8 @@ class ExamplesTest {
                                     "dev.hypha.testkit.simulation",
                                     "dev.hypha.text",
                                     "dev.hypha.transport",
+                                    "dev.hypha.units",
+                                    "dev.hypha.wasm",
                                     "java.io",
                                     "java.net",
                                     "java.nio.file",

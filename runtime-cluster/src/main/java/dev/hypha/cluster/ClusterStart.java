@@ -179,6 +179,7 @@ record ClusterStart(
             }
             throw e;
         }
+        node.setUpBy(prepared);
         node.inspection().rememberEnded();
         if (settings.holdCalls) {
             node.holdCalls();

@@ -27,16 +27,35 @@ final class BoundFunctions {
     private final @Nullable Entry[] entries;
     private final NodeId node;
     private final int size;
-    private final Libraries libraries = Libraries.find();
+    private final long slowNanos;
+    private final Libraries libraries;
     private final Abilities abilities;
     private final @Nullable FunctionInterceptor interceptor;
 
+    /// The functions of the class path.
     BoundFunctions(
             NodeId node,
             Collection<FunctionDescriptor<?, ?>> functions,
             Map<Class<?>, Object> bindings,
             long slowNanos) {
+        this(node, functions, bindings, slowNanos, Libraries.find(), false);
+    }
+
+    /// The functions of a unit on the same node. No library declares anything about them.
+    BoundFunctions ofUnit(Collection<FunctionDescriptor<?, ?>> functions, Map<Class<?>, Object> bindings) {
+        return new BoundFunctions(node, functions, bindings, slowNanos, libraries, true);
+    }
+
+    private BoundFunctions(
+            NodeId node,
+            Collection<FunctionDescriptor<?, ?>> functions,
+            Map<Class<?>, Object> bindings,
+            long slowNanos,
+            Libraries libraries,
+            boolean isUnit) {
         this.node = node;
+        this.libraries = libraries;
+        this.slowNanos = slowNanos;
         this.size = functions.size();
         this.entries = new @Nullable Entry[Integer.highestOneBit(Math.max(8, functions.size() * 4))];
         int number = 0;
@@ -47,7 +66,9 @@ final class BoundFunctions {
             while (entries[slot] != null) {
                 slot = (slot + 1) & (entries.length - 1);
             }
-            entries[slot] = new Entry(function, libraries.function(function.name()), number++, receiver, slowNanos);
+            entries[slot] = isUnit
+                    ? new Entry(function, DeclaredFunction.named(function.name()), Entry.OF_UNIT, receiver, slowNanos)
+                    : new Entry(function, libraries.function(function.name()), number++, receiver, slowNanos);
         }
         this.abilities = Abilities.of(all());
         this.interceptor = (FunctionInterceptor) bindings.get(FunctionInterceptor.class);
@@ -124,6 +145,8 @@ final class BoundFunctions {
 
     /// One function on one node.
     static final class Entry {
+        private static final int OF_UNIT = -1;
+
         private final long id;
         private final FunctionDescriptor<?, ?> descriptor;
         private final int number;
@@ -163,6 +186,11 @@ final class BoundFunctions {
         /// The index of the function in tables of this node's functions.
         int number() {
             return number;
+        }
+
+        /// Whether it belongs to a unit, and so has no number.
+        boolean isOfUnit() {
+            return number == OF_UNIT;
         }
 
         /// The permission that a caller needs for this function.

@@ -19,6 +19,7 @@ final class Callee {
     private final NodeParts node;
     private final PeerInfo peer;
     private final Rooms rooms;
+    private final UnitOffers units;
     private volatile FactsFrame facts;
     private volatile Abilities abilities;
 
@@ -26,6 +27,7 @@ final class Callee {
         this.node = node;
         this.peer = peer;
         this.rooms = new Rooms(reportsRoom());
+        this.units = new UnitOffers((peer.features() & Features.UNITS) == 0);
         Hello hello = peer.hello();
         this.facts = believable(new FactsFrame(hello.labels(), hello.taints()));
         this.abilities = hello.catalogueFingerprint() == node.hello().catalogueFingerprint()
@@ -41,6 +43,11 @@ final class Callee {
     /// What is known about the functions that the node can run.
     Abilities abilities() {
         return abilities;
+    }
+
+    /// The versions of units that the node offers.
+    UnitOffers units() {
+        return units;
     }
 
     /// What is known about free slots at the node, and so whether calls would have to wait there.

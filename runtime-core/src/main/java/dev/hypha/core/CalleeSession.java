@@ -13,6 +13,7 @@ import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
+import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -179,28 +180,58 @@ final class CalleeSession implements FrameHandler {
         long functionId = body.readLong();
         long sequence = body.readLong();
         SpawnOptions options = frame.flags() == 0 ? plain : SpawnOptions.read(frame.flags(), body, callers);
-        BoundFunctions.@Nullable Entry function = node.functions().get(functionId);
-        @Nullable Failure refusal = refusal(sequence, options, function);
+        @Nullable String version = options.unit();
+        if (version == null) {
+            boolean unusedAccepted = accept(frame, node.classPath(), functionId, sequence, options);
+            return;
+        }
+        @Nullable Unit unit = node.units().enter(version);
+        if (unit == null) {
+            Failure why = node.units().refusal(version);
+            refuse(frame, why, why instanceof Failure.Rejected);
+        } else if (!accept(frame, unit, functionId, sequence, options)) {
+            unit.leave();
+        }
+    }
+
+    /// @return false if the call is refused without an execution
+    private boolean accept(IncomingFrame frame, Unit unit, long functionId, long sequence, SpawnOptions options) {
+        BoundFunctions.@Nullable Entry function = unit.functions().get(functionId);
+        @Nullable Failure lack = unit.isClassPath() ? null : NodeUnits.lack(unit, functionId);
+        @Nullable Failure refusal = lack != null ? lack : refusal(sequence, options, function);
         if (refusal != null || function == null) {
             Failure why = refusal == null ? node.functions().unknown(functionId) : refusal;
             node.events()
                     .callRefused(function == null ? "" : function.descriptor().name(), why);
-            refuse(frame, why);
-            return;
+            refuse(frame, why, false);
+            return false;
         }
         boolean readNow = frame.size() <= INLINE_BYTES_MAX && function.readsArgumentsInline();
         Object arguments;
         try {
-            arguments = readNow ? function.descriptor().readArguments(body) : frame.retain();
+            arguments = readNow ? function.descriptor().readArguments(unit.reader(frame.body())) : frame.retain();
         } catch (RuntimeException | Error e) {
             window.forget(sequence);
             Failure why = OutcomeFrame.unreadable(function.descriptor(), e);
             node.events().callRefused(function.descriptor().name(), why);
-            refuse(frame, why);
-            return;
+            refuse(frame, why, false);
+            return false;
         }
         RemoteExecution execution = new RemoteExecution(
-                this, function.descriptor(), id, sequence, options, arguments, Math.toIntExact(frame.size()));
+                this,
+                unit,
+                function.descriptor(),
+                frame.id(),
+                sequence,
+                options,
+                arguments,
+                Math.toIntExact(frame.size()));
+        start(execution, function, readNow, options);
+        return true;
+    }
+
+    private void start(RemoteExecution execution, BoundFunctions.Entry function, boolean isRead, SpawnOptions options) {
+        long id = execution.callId();
         if (!function.needsSlot()) {
             execution.setBits(Lifecycle.UNGATED);
         }
@@ -216,7 +247,7 @@ final class CalleeSession implements FrameHandler {
             return;
         }
         execution.startDeadline();
-        if (readNow
+        if (isRead
                 && function.runsInline()
                 && !node.executions().held().isHolding()
                 && node.evictions().allow(options.demands())) {
@@ -273,12 +304,12 @@ final class CalleeSession implements FrameHandler {
         return null;
     }
 
-    private void refuse(IncomingFrame frame, Failure failure) {
+    private void refuse(IncomingFrame frame, Failure failure, boolean fitsLater) {
         CallMemory.@Nullable Share share = takeShare(frame.id());
         if (share != null) {
             share.release();
         }
-        connection.send(new OutcomeFrame.Refusal(frame.id(), failure));
+        connection.send(new OutcomeFrame.Refusal(frame.id(), failure, fitsLater));
         connection.consumed(frame.size());
     }
 
@@ -374,6 +405,12 @@ final class CalleeSession implements FrameHandler {
 
     void tell(FactsFrame facts) {
         connection.send(facts);
+    }
+
+    void tell(UnitFrame change) {
+        if (knows(Features.UNITS)) {
+            connection.send(change);
+        }
     }
 
     void goAway() {

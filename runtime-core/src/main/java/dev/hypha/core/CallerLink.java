@@ -12,6 +12,7 @@ import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
+import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -240,6 +241,15 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 callee.reported(FunctionsFrame.read(frame.body()));
                 node.peers().changed();
             }
+            case FrameType.UNIT -> {
+                UnitFrame change = UnitFrame.read(frame.flags(), frame.body());
+                callee.units().apply(change);
+                if (change instanceof UnitFrame.Complete) {
+                    node.peers().destinations().lookAgain(); // each connection brings one, which changes no view
+                } else {
+                    node.peers().changed();
+                }
+            }
             case FrameType.ROOM -> {
                 callee.rooms().of(RoomFrame.read(frame.body()).resources()).freed();
                 node.peers().moves().lookSoon();
@@ -268,7 +278,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             if (frame.flags() != OutcomeFrame.SUCCESS) {
                 Failure failure = OutcomeFrame.readFailure(frame.flags(), frame.body());
                 if (failure instanceof Failure.Rejected && frame.body().remaining() > 0) {
-                    call.extras().waitsForMemory = true;
+                    call.extras().fitsLater = true;
                 }
                 calls.remove(frame.id(), call);
                 call.attemptFailed(failure, this);
@@ -308,7 +318,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     private boolean readsInline(SpawnedCall<?> call) {
         BoundFunctions.@Nullable Entry function =
-                node.functions().get(call.call().function().id());
+                call.origin().functions().get(call.call().function().id());
         return function != null && function.readsResultInline();
     }
 
@@ -327,7 +337,8 @@ final class CallerLink implements ChannelLink, FrameHandler {
         FunctionDescriptor<?, R> function = call.call().function();
         R result;
         try {
-            result = function.readResult(body);
+            result = function.readResult(
+                    call.call().unit().isEmpty() ? body : call.origin().resultReader(body.buffer()));
         } catch (RuntimeException | Error e) {
             call.fail(OutcomeFrame.unreadableResult(function, e));
             return;

@@ -49,7 +49,7 @@ final class CancelListeners {
         CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(once);
         THREADS.execute(() -> {
-            Thread.currentThread().setContextClassLoader(call.node.classes());
+            Thread.currentThread().setContextClassLoader(call.unit.classes());
             try {
                 listeners.forEach(each -> run(call, each));
             } finally {

@@ -16,7 +16,6 @@ import dev.hypha.core.internal.channels.ChannelWriter;
 import dev.hypha.core.internal.channels.LocalChannelWriter;
 import dev.hypha.core.internal.channels.RemoteChannelWriter;
 import dev.hypha.core.internal.frames.Callers;
-import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,11 +43,6 @@ final class Channels implements ChannelHost {
     @Override
     public NodeId node() {
         return node.id();
-    }
-
-    @Override
-    public ValueCodec values() {
-        return node.values();
     }
 
     @Override
@@ -130,8 +124,9 @@ final class Channels implements ChannelHost {
     ///
     /// @return why the sender is refused, or null if it is accepted
     private @Nullable String claim(ChannelReader reader, Callers callers) {
+        Unit unit = reader.owner() instanceof Execution call ? call.unit : node.classPath();
         BoundFunctions.@Nullable Entry function =
-                node.functions().get(reader.function().id());
+                unit.functions().get(reader.function().id());
         @Nullable Failure denied = function == null ? null : node.guard().refusal(callers, function);
         if (denied != null) {
             return ChannelErrors.denied(reader.address(), reader.function().name(), denied.message());

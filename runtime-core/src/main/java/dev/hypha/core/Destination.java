@@ -11,6 +11,7 @@ final class Destination implements Candidate {
     final @Nullable CallerLink link;
 
     final Abilities abilities;
+    final UnitOffers units;
     /// Created once, so that choosing this node allocates nothing.
     final Choice choice;
 
@@ -18,7 +19,14 @@ final class Destination implements Candidate {
     private final boolean suspect;
     private final Executions here;
 
-    Destination(NodeInfo info, @Nullable CallerLink link, boolean suspect, Abilities abilities, Executions here) {
+    Destination(
+            NodeInfo info,
+            @Nullable CallerLink link,
+            boolean suspect,
+            Abilities abilities,
+            UnitOffers units,
+            Executions here) {
+        this.units = units;
         this.info = info;
         this.link = link;
         this.suspect = suspect;
@@ -49,6 +57,11 @@ final class Destination implements Candidate {
     @Override
     public boolean canRun(long function) {
         return abilities.lacking(function) == null;
+    }
+
+    @Override
+    public boolean offers(String version) {
+        return units.has(version);
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.hypha.Explanation;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
-import dev.hypha.Placement.Rules;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;
 import dev.hypha.placement.internal.NodesView;
@@ -29,6 +28,7 @@ final class Destinations {
     private final Chooser chooser = new Chooser();
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile NodesView<Destination> view;
+    private volatile @Nullable UnitView units;
 
     /// @param source creates the destinations from the present connections
     Destinations(NodeParts node, Supplier<List<Destination>> source) {
@@ -39,9 +39,12 @@ final class Destinations {
 
     /// Chooses where a call goes next.
     Choice choose(SpawnedCall<?> spawned) {
+        NodesView<Destination> current = current();
+        if (spawned.call().unit().isPresent()) {
+            spawned.pin(units(current));
+        }
         Call<?> call = spawned.call();
         Set<Object> tried = spawned.known().tried;
-        NodesView<Destination> current = current();
         @Nullable
         Destination chosen = best(current, call, spawned.sequence(), tried, spawned.known().failedAt, spawned);
         if (chosen != null) {
@@ -52,9 +55,7 @@ final class Destinations {
         if (operated != null) {
             return operated;
         }
-        long function = call.function().id();
-        Rules rules = call.placement().rules();
-        if (current.eligible(rules, function).size() == 0 && current.mayComeLater(rules, function)) {
+        if (current.eligible(call).size() == 0 && mayComeLater(current, call)) {
             return new Choice.Later(current.number());
         }
         PlacementReasons reasons = new PlacementReasons(current, call);
@@ -62,6 +63,26 @@ final class Destinations {
         return unable == null
                 ? new Choice.Nowhere(tried.isEmpty() ? reasons.unplaced() : null)
                 : new Choice.Unable(unable);
+    }
+
+    private boolean mayComeLater(NodesView<Destination> current, Call<?> call) {
+        return call.unit().isPresent()
+                ? units(current).mayChangeSoon()
+                : current.mayComeLater(call.placement().rules(), call.function().id());
+    }
+
+    /// The units that the nodes offer.
+    UnitView units() {
+        return units(current());
+    }
+
+    private UnitView units(NodesView<Destination> current) {
+        @Nullable UnitView known = units;
+        if (known == null || known.number() != current.number()) {
+            known = UnitView.of(current);
+            units = known;
+        }
+        return known;
     }
 
     /// Chooses a node. It prefers one that is not skipped for its failures, and among those one on which this call
@@ -96,8 +117,7 @@ final class Destinations {
 
     /// The nodes that may run a call, apart from one.
     List<NodeId> others(Call<?> call, NodeId but) {
-        Eligible<Destination> eligible =
-                current().eligible(call.placement().rules(), call.function().id());
+        Eligible<Destination> eligible = current().eligible(call);
         return IntStream.range(0, eligible.size())
                 .mapToObj(index -> eligible.node(index).id())
                 .filter(each -> !each.equals(but))
@@ -172,8 +192,12 @@ final class Destinations {
     }
 
     /// Explains where a call would go, and why.
-    Explanation explain(Call<?> call, long sequence) {
+    Explanation explain(Call<?> asked, long sequence) {
         NodesView<Destination> current = current();
+        Call<?> own = Unit.keptInOwn(asked);
+        Call<?> call = own.unit().isEmpty()
+                ? own
+                : own.in(units(current).versionOf(own.unit().get()));
         return new PlacementReasons(current, call)
                 .explain(
                         best(current, call, sequence, Set.of(), Set.of(), null),
@@ -199,7 +223,8 @@ final class Destinations {
         lookAgain();
     }
 
-    private void lookAgain() {
+    /// Lets the calls that wait for a node try again.
+    void lookAgain() {
         for (Runnable each : List.copyOf(waiting)) {
             waiting.remove(each);
             each.run();

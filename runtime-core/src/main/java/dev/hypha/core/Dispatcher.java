@@ -5,6 +5,7 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionTraits;
 import dev.hypha.transport.OutgoingBody;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -46,8 +47,16 @@ final class Dispatcher {
         long seen = call.known().leftDrainingNode ? node.peers().destinations().viewNumber() : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
-                runHere(call);
-                leavePending(call);
+                @Nullable Failure refusal = runHere(call);
+                if (refusal == null) {
+                    leavePending(call);
+                } else {
+                    SpawnExtras more = call.extras();
+                    more.refusedBy(node.id());
+                    more.lastRefusal = refusal;
+                    more.fitsLater |= refusal instanceof Failure.Rejected;
+                    dispatchAfter(call, 0);
+                }
             }
             case Choice.There(var link) -> {
                 sendOver(link, call);
@@ -71,39 +80,57 @@ final class Dispatcher {
 
     // ---- placing
 
-    void runHere(SpawnedCall<?> call) {
+    /// Returns null, or why this node cannot start a call of the unit now
+    @Nullable
+    Failure runHere(SpawnedCall<?> call) {
         @Nullable Failure fenced = node.fencing().refusal(call.call().function(), true);
         if (fenced != null) {
             call.failUnplaced(fenced);
-            return;
+            return null;
         }
+        Optional<String> version = call.call().unit();
+        if (version.isEmpty()) {
+            boolean unusedAdmitted = runIn(node.classPath(), call);
+            return null;
+        }
+        @Nullable Unit unit = node.units().enter(version.get());
+        if (unit == null) {
+            return node.units().refusal(version.get());
+        } else if (!runIn(unit, call)) {
+            unit.leave();
+        }
+        return null;
+    }
+
+    /// @return false if the call has ended without an execution
+    private boolean runIn(Unit unit, SpawnedCall<?> call) {
         long id = call.call().function().id();
-        BoundFunctions.@Nullable Entry function = node.functions().get(id);
-        if (function == null) {
-            call.fail(node.functions().unknown(id));
-            return;
+        BoundFunctions.@Nullable Entry function = unit.functions().get(id);
+        @Nullable Failure lack = unit.isClassPath() ? null : NodeUnits.lack(unit, id);
+        if (function == null || lack != null) {
+            call.fail(lack == null ? node.functions().unknown(id) : lack);
+            return false;
         }
         @Nullable Failure denied = node.guard().refusal(call.callers(), function);
         if (denied != null) {
             node.events().callRefused(call.call().function().name(), denied);
             call.fail(denied);
-            return;
+            return false;
         }
         Object arguments;
         try {
-            @Nullable Object kept = call.known().takeArguments();
-            arguments = kept == null ? node.isolation().arguments(call.call()) : kept;
+            arguments = LocalExecution.argumentsFor(unit, function.descriptor(), call);
         } catch (RuntimeException | Error e) {
             call.fail(unencodable(call, e));
-            return;
+            return false;
         }
         call.known().restoreHere();
-        LocalExecution execution = new LocalExecution(node, call, arguments);
+        LocalExecution execution = new LocalExecution(node, unit, call, arguments);
         if (!function.needsSlot()) {
             execution.setBits(Lifecycle.UNGATED);
         }
         if (call.isDone()) {
-            return; // its deadline has passed meanwhile
+            return false; // its deadline has passed meanwhile
         }
         call.goesTo(execution);
         if (function.isOperation()) {
@@ -114,6 +141,7 @@ final class Dispatcher {
         if (call.isCancelRequested()) {
             execution.cancel();
         }
+        return true;
     }
 
     /// Sends an attempt to the same process again, over a new connection.
@@ -202,7 +230,7 @@ final class Dispatcher {
         if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
             return false;
         }
-        more.tried.clear(); // the node may return under its name
+        more.tried = Set.of(); // the node may return under its name
         waitForChange(call, view);
         return true;
     }
@@ -214,7 +242,7 @@ final class Dispatcher {
             call.failUnplaced(more.lastRefusal);
             return;
         }
-        more.tried.clear();
+        more.tried = Set.of();
         call.goesNowhere();
         dispatchAfter(call, MOVE_PAUSE_NANOS);
     }
@@ -222,10 +250,10 @@ final class Dispatcher {
     /// Retries or fails a call after all nodes that may run it have refused it.
     private void allRefused(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
-        more.tried.clear();
+        more.tried = Set.of();
         more.leftDrainingNode = false;
-        if (waitsForMemory(call)) {
-            long pause = MEMORY_PAUSE_NANOS << Math.min(more.memoryWaits++, MEMORY_DOUBLINGS_MAX);
+        if (fitsLater(call)) {
+            long pause = MEMORY_PAUSE_NANOS << Math.min(more.laterWaits++, MEMORY_DOUBLINGS_MAX);
             dispatchAfter(call, ThreadLocalRandom.current().nextLong(pause / 2, pause));
         } else if (RetryDecision.ofAllRefused(more.lastRefusal, RetryDecision.Attempt.of(call))
                 == RetryDecision.AGAIN) {
@@ -235,15 +263,15 @@ final class Dispatcher {
         }
     }
 
-    /// Whether a call tries again until a node has the memory for its arguments. A child gives up at last, because its
-    /// own ancestors may hold that memory.
-    private static boolean waitsForMemory(SpawnedCall<?> call) {
+    /// Whether a call tries again until a node has the memory for its arguments, or has loaded its unit. A child gives
+    /// up at last, because its own ancestors may hold that memory.
+    private static boolean fitsLater(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
-        boolean waits = more.waitsForMemory;
-        more.waitsForMemory = false;
+        boolean waits = more.fitsLater;
+        more.fitsLater = false;
         return waits
                 && !call.call().placement().rejecting()
-                && (call.parentExecution() == null || more.memoryWaits < CHILD_MEMORY_WAITS_MAX);
+                && (call.parentExecution() == null || more.laterWaits < CHILD_MEMORY_WAITS_MAX);
     }
 
     /// Begins the next attempt of a call, and places it after the pause of the call's [RetryPolicy].

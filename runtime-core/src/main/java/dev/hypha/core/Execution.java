@@ -13,6 +13,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,8 +40,8 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     /// was seen.
     private int queuedMillis;
 
-    Execution(NodeParts node) {
-        super(node);
+    Execution(NodeParts node, Unit unit) {
+        super(node, unit);
         this.arrivedMillis = node.clock().millis();
     }
 
@@ -138,7 +139,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     private @Nullable Object invokeBound() {
         Thread current = Thread.currentThread();
         @Nullable ClassLoader before = current.getContextClassLoader();
-        current.setContextClassLoader(node.classes());
+        current.setContextClassLoader(unit.classes());
         try {
             return ScopedValue.where(TaskBinding.CURRENT, this).call(this::invoke);
         } finally {
@@ -227,8 +228,8 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
 
     private @Nullable Object invokeFunction() throws Throwable {
         Object arguments = takeArguments(); // first, because this frees their buffer
-        @Nullable Object bound = node.functions().receiverOf(function());
-        @Nullable FunctionInterceptor interceptor = node.functions().interceptor();
+        @Nullable Object bound = unit.functions().receiverOf(function());
+        @Nullable FunctionInterceptor interceptor = unit.functions().interceptor();
         return interceptor == null
                 ? invokeOn(bound, arguments)
                 : interceptor.invoke(function(), bound, receiver -> invokeOn(receiver, arguments));
@@ -355,6 +356,11 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     }
 
     // ---- channels
+
+    @Override
+    public final ValueCodec values() {
+        return unit.values();
+    }
 
     @Override
     public final ChannelReceiver receive(String name) {

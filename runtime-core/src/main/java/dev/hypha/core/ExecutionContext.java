@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
 abstract class ExecutionContext extends Lifecycle implements TaskContext {
     final NodeParts node;
 
+    /// The code that the call runs in.
+    final Unit unit;
+
     private volatile @Nullable Family family;
 
-    ExecutionContext(NodeParts node) {
+    ExecutionContext(NodeParts node, Unit unit) {
+        this.unit = unit;
         this.node = node;
     }
 
@@ -97,6 +101,13 @@ abstract class ExecutionContext extends Lifecycle implements TaskContext {
         return node.runtime();
     }
 
+    /// Stops counting the call as a user of its unit, at most once.
+    final void leaveUnit() {
+        if (!unit.isClassPath() && (setBits(LEFT_UNIT) & LEFT_UNIT) == 0) {
+            unit.leave();
+        }
+    }
+
     // ---- cancellation
 
     @Override
@@ -113,7 +124,7 @@ abstract class ExecutionContext extends Lifecycle implements TaskContext {
 
     @Override
     public final void checkpoint(Object state) {
-        Checkpoint made = Checkpoint.of(function(), state, node.values());
+        Checkpoint made = Checkpoint.of(function(), state, unit.values());
         if (!hasEnded()) {
             keep(made);
         }
@@ -132,6 +143,6 @@ abstract class ExecutionContext extends Lifecycle implements TaskContext {
             throw new IllegalArgumentException("HYP-CALL-011 " + function().name() + " declares checkpoints of "
                     + declared.getName() + ", and was asked for a " + type.getName());
         }
-        return Optional.ofNullable(kept()).map(checkpoint -> checkpoint.read(node.values(), type));
+        return Optional.ofNullable(kept()).map(checkpoint -> checkpoint.read(unit.values(), type));
     }
 }

@@ -6,6 +6,7 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
+import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
@@ -413,6 +414,10 @@ final class Executions {
         for (CalleeSession session : sessions) {
             session.tell(facts);
         }
+    }
+
+    void tell(UnitFrame change) {
+        sessions.forEach(session -> session.tell(change));
     }
 
     /// What callers have reported about avoiding this node.

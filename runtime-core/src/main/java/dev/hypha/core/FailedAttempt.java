@@ -49,7 +49,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
-                    more.tried.add(where());
+                    more.refusedBy(where());
                 }
                 more.lastRefusal = isCutOff() ? new Failure.NotStarted("node " + where() + " is draining") : failure;
                 goElsewhere(more.lastRefusal);
@@ -83,7 +83,10 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     /// Notes where the attempt has failed, so that the next one, and other calls, prefer other nodes.
     private void blameNode() {
         boolean isBroken = failure instanceof Failure.Threw
-                || (failure instanceof Failure.Incompatible && Abilities.Lack.of(failure) == null);
+                || (failure instanceof Failure.Incompatible
+                        && Abilities.Lack.of(failure) == null
+                        && !failure.code().equals(NodeUnits.MISSING)
+                        && !failure.code().equals(NodeUnits.NO_FUNCTION));
         if (isBroken) {
             node.health().failed(call, where(), failure);
         }
@@ -123,6 +126,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     private void keepArguments() {
         if (source instanceof LocalExecution here
                 && !failure.mayHaveRun()
+                && here.hasCallersClasses()
                 && !call.call().function().traits().argumentsImmutable()) {
             call.extras().arguments = here.arguments();
         }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The unfinished calls that a running call has spawned, its open ends of channels, and the actions to run when it is
@@ -23,6 +24,7 @@ final class Family {
     private @Nullable SpawnedCall<?> first;
     private @Nullable ChildCounts counts;
     private boolean ended;
+    private volatile List<Unit> usedUnits = List.of();
     private boolean requested;
     private KeyedOutcomes.@Nullable Keyed keyed;
     private KeyedOutcomes.@Nullable Keyed followed;
@@ -221,6 +223,7 @@ final class Family {
             open = channelEnds == null ? List.of() : List.copyOf(channelEnds);
         }
         cancelChildren();
+        leaveUnits();
         for (ChannelEnd each : open) {
             each.ownerEnded();
         }
@@ -299,5 +302,24 @@ final class Family {
         List<Runnable> actions = listeners == null ? List.of() : listeners;
         listeners = null;
         return actions;
+    }
+
+    // ---- the units whose parts the call uses, such as the program of a job
+
+    /// Takes over a unit that was entered.
+    synchronized void uses(Unit entered) {
+        if (ended || usedUnits.contains(entered)) {
+            entered.leave();
+        } else {
+            usedUnits = Stream.concat(usedUnits.stream(), Stream.of(entered)).toList();
+        }
+    }
+
+    private void leaveUnits() {
+        List<Unit> used = usedUnits;
+        if (!used.isEmpty()) {
+            usedUnits = List.of();
+            used.forEach(Unit::leave);
+        }
     }
 }

@@ -47,6 +47,10 @@ final class Guard {
             verdicts = new Verdicts(revision, labels, functions);
             callers.verdicts(verdicts);
         }
+        if (function.isOfUnit()) {
+            return reported(
+                    verdicts.of(function.descriptor().name(), () -> decide(callers, function, labels)), function);
+        }
         Verdicts.@Nullable Verdict verdict = verdicts.of(function.number());
         if (verdict == null) {
             verdict = decide(callers, function, labels);

@@ -34,7 +34,8 @@ abstract class Handle<R> implements JoinHandle<R> {
         }
     }
 
-    private final Call<R> call;
+    /// Replaced at most once, before the call is placed.
+    private Call<R> call;
 
     /// The waiters until the call has ended: null, a [Thread] or a [Waiter]. Then permanently the outcome: [#NULL], a
     /// value, or a [Failed]. No function can return an object of the classes of waiters.
@@ -56,6 +57,11 @@ abstract class Handle<R> implements JoinHandle<R> {
 
     private static boolean isOutcome(@Nullable Object state) {
         return state != null && !(state instanceof Thread || state instanceof Waiter);
+    }
+
+    /// Gives the call the version of its unit.
+    final void runsIn(String version) {
+        call = call.in(version);
     }
 
     /// Ends the call with a result.

@@ -33,7 +33,9 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
 
     @Override
     void dispatch() {
-        node.dispatcher().runHere(this);
+        if (node.dispatcher().runHere(this) != null) {
+            fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
+        }
         // If the process died while the call was queued, nobody could prove that it had not started.
         if (target() instanceof LocalExecution here && !here.isStarted()) {
             boolean unusedWaited = here.giveBack(new Failure.NotStarted("node " + node.id() + " has no room"));

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 record Isolation(ValueCodec values) {
     private static final int COPY_BYTES = 256;
 
+    static WireWriter writer(ValueCodec values) {
+        return new WireWriter(values, ByteBuffer.allocate(COPY_BYTES));
+    }
+
     /// Returns the arguments of a call, copied if necessary.
     Object arguments(Call<?> call) {
         FunctionDescriptor<?, ?> function = call.function();
@@ -21,7 +25,7 @@ record Isolation(ValueCodec values) {
         }
         @SuppressWarnings("unchecked") // the call was made with this function's own argument record
         FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
-        WireWriter out = new WireWriter(values, ByteBuffer.allocate(COPY_BYTES));
+        WireWriter out = writer(values);
         typed.writeArguments(call.arguments(), out);
         return typed.readArguments(new WireReader(values, out.buffer().flip()));
     }
@@ -34,7 +38,7 @@ record Isolation(ValueCodec values) {
         }
         @SuppressWarnings("unchecked") // the function made it
         FunctionDescriptor<?, Object> typed = (FunctionDescriptor<?, Object>) function;
-        WireWriter out = new WireWriter(values, ByteBuffer.allocate(COPY_BYTES));
+        WireWriter out = writer(values);
         typed.writeResult(result, out);
         return typed.readResult(new WireReader(values, out.buffer().flip()));
     }

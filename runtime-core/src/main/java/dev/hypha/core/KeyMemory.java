@@ -55,7 +55,7 @@ final class KeyMemory {
             @Nullable Object value;
             try {
                 value = repeated.function()
-                        .readResult(new WireReader(repeated.node.values(), ByteBuffer.wrap(encoded)));
+                        .readResult(new WireReader(repeated.unit.values(), ByteBuffer.wrap(encoded)));
             } catch (RuntimeException | Error e) {
                 return fail(repeated, OutcomeFrame.unreadableResult(repeated.function(), e));
             }
@@ -112,7 +112,7 @@ final class KeyMemory {
     /// Encodes a result. Any thread may call this.
     Remembered result(Execution first, @Nullable Object value) {
         try {
-            WireWriter out = new WireWriter(first.node.values(), ByteBuffer.allocate(SMALL_BYTES_MAX));
+            WireWriter out = new WireWriter(first.unit.values(), ByteBuffer.allocate(SMALL_BYTES_MAX));
             OutcomeFrame.writeResult(first.function(), value, out);
             int size = out.buffer().position();
             return size > bytesMax

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.spi.StableHash;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -63,7 +64,9 @@ final class KeyedOutcomes {
     ///
     /// @return true if it must run; otherwise it receives the outcome of the first one
     boolean isFirst(Execution execution, String text) {
-        KeyMemory.Key key = new KeyMemory.Key(execution.function().id(), text);
+        // The versions of a unit share their keys, so that an activation does not run a call again.
+        long unit = execution.unit.isClassPath() ? 0 : StableHash.of(execution.unit.name());
+        KeyMemory.Key key = new KeyMemory.Key(execution.function().id() ^ unit, text);
         KeyMemory.@Nullable Remembered known;
         synchronized (this) {
             @Nullable Keyed first = running.get(key);
@@ -102,7 +105,12 @@ final class KeyedOutcomes {
             KeyMemory.Remembered outcome = unsent == null
                     ? keyed.owner.ended.result(first, value)
                     : KeyMemory.failure(unsent, first.attempt());
-            keyed.ended(outcome).forEach(follower -> end(follower, () -> follower.succeeded(value)));
+            keyed.ended(outcome)
+                    .forEach(follower -> end(
+                            follower,
+                            () -> follower.unit.equals(first.unit)
+                                    ? follower.succeeded(value)
+                                    : outcome.report(follower)));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.UnitHost;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
@@ -29,6 +30,11 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public DistributedRuntime runtime() {
         return node.runtime();
+    }
+
+    @Override
+    public String cluster() {
+        return node.hello().cluster();
     }
 
     @Override
@@ -84,6 +90,11 @@ final class LibraryBridge implements NodeBridge {
         SpawnedCall<R> spawned = new SpawnedCall<>(call, node, node.sequence().incrementAndGet(), null, false);
         spawned.start(TimeLimit.NONE);
         return spawned;
+    }
+
+    @Override
+    public UnitHost units() {
+        return node.units();
     }
 
     @Override

@@ -26,12 +26,28 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public ValueCodec values() {
-        return node.values();
+        return node.units().ofThisThread().values();
+    }
+
+    @Override
+    public ValueCodec valuesOf(FunctionDescriptor<?, ?> function) {
+        return node.units().of(function).values();
+    }
+
+    @Override
+    public void whenUnloaded(Runnable action) {
+        node.units().ofThisThread().whenUninstalled(action);
+    }
+
+    @Override
+    public Optional<String> unitOf(FunctionDescriptor<?, ?> function) {
+        return Optional.of(node.units().of(function).name()).filter(name -> !name.isEmpty());
     }
 
     @Override
     public Optional<FunctionDescriptor<?, ?>> function(long id) {
-        return Optional.ofNullable(node.functions().get(id)).map(BoundFunctions.Entry::descriptor);
+        return Optional.ofNullable(node.units().ofThisThread().functions().get(id))
+                .map(BoundFunctions.Entry::descriptor);
     }
 
     @Override

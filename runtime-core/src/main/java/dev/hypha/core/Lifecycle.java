@@ -91,6 +91,9 @@ abstract class Lifecycle implements Cancellation {
     /// The stop has sent its interrupt, and no other one follows.
     static final int INTERRUPTED = 1 << 28;
 
+    /// Its unit no longer counts it.
+    static final int LEFT_UNIT = 1 << 29;
+
     /// The children are being cancelled, for any reason.
     private static final int ANY_STOPPING = CANCELLING | EXPIRING | MOVING;
     /// The call must stop, for any reason.

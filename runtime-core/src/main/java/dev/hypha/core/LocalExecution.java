@@ -10,25 +10,62 @@ import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A call that runs on the node that spawned it. It reads what the [SpawnedCall] knows from there, and so needs only 48
-/// bytes.
+/// A call that runs on the node that spawned it. It reads what the [SpawnedCall] knows from there, and so needs little
+/// memory.
 final class LocalExecution extends Execution {
     private final SpawnedCall<?> spawned;
     private final Object arguments;
 
-    LocalExecution(NodeParts node, SpawnedCall<?> spawned, Object arguments) {
-        super(node);
+    LocalExecution(NodeParts node, Unit unit, SpawnedCall<?> spawned, Object arguments) {
+        super(node, unit);
         this.spawned = spawned;
         this.arguments = arguments;
     }
 
+    /// Returns the arguments of a call as a unit's function needs them.
+    @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
+    static Object argumentsFor(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
+        if (unit.isClassPath() || function == call.call().function()) {
+            @Nullable Object kept = call.known().takeArguments();
+            return kept == null ? unit.isolation().arguments(call.call()) : kept;
+        }
+        if (call.known().arguments == null && !call.call().function().traits().argumentsImmutable()) {
+            call.extras().arguments = call.origin().isolation().arguments(call.call()); // for another attempt
+        }
+        WireWriter out = Isolation.writer(call.origin().values());
+        call.writeArguments(out);
+        return function.readArguments(new WireReader(unit.values(), out.buffer().flip()));
+    }
+
     @Override
     public FunctionDescriptor<?, ?> function() {
-        return spawned.call().function();
+        FunctionDescriptor<?, ?> called = spawned.call().function();
+        return unit.isClassPath()
+                ? called
+                : Objects.requireNonNull(unit.functions().get(called.id())).descriptor();
+    }
+
+    /// Whether the function has the same classes as its caller. Otherwise values are converted through bytes.
+    boolean hasCallersClasses() {
+        return unit.isClassPath() || function().equals(spawned.call().function());
+    }
+
+    private @Nullable Object convert(@Nullable Object result) {
+        WireWriter out = Isolation.writer(unit.values());
+        OutcomeFrame.writeResult(function(), result, out);
+        FunctionDescriptor<?, ?> called = spawned.call().function();
+        try {
+            return called.readResult(spawned.origin().resultReader(out.buffer().flip()));
+        } catch (RuntimeException | Error e) {
+            throw new CallRefusedException(OutcomeFrame.unreadableResult(called, e));
+        }
     }
 
     @Override
@@ -57,9 +94,11 @@ final class LocalExecution extends Execution {
     Failure succeeded(@Nullable Object value) {
         Object isolated;
         try {
-            isolated = node.isolation().result(function(), value);
+            isolated = hasCallersClasses() ? unit.isolation().result(function(), value) : convert(value);
         } catch (RuntimeException | Error e) {
-            Failure failure = OutcomeFrame.unencodable(function(), e);
+            Failure failure = e instanceof CallRefusedException refused
+                    ? refused.failure()
+                    : OutcomeFrame.unencodable(function(), e);
             failed(failure);
             return failure;
         }
@@ -90,6 +129,7 @@ final class LocalExecution extends Execution {
     @Override
     void forget() {
         node.executions().ended(this);
+        leaveUnit();
     }
 
     @Override

@@ -83,6 +83,13 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.logContextKeys(LogEntries.checked(keys));
     }
 
+    /// Gives the setups of units what the node's own setups can read.
+    ///
+    /// @param prepared what those have made
+    public void setUpBy(PreparedNode prepared) {
+        parts.units().settings(prepared.settings);
+    }
+
     /// Lets calls of other nodes wait until [#acceptCalls]. Must be called before the node listens.
     public void holdCalls() {
         parts.executions().held().begin();
@@ -143,6 +150,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
             session.tell(now);
         }
         parts.functions().abilities().unexpectedBy(connection.peer(), hello).ifPresent(connection::send);
+        parts.units().tell(session);
         return session;
     }
 

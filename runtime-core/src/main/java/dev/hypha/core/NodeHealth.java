@@ -9,6 +9,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Features;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -120,6 +121,11 @@ final class NodeHealth {
                 health.forget(gone);
             }
         }
+    }
+
+    /// Forgets the functions of a unit, whose classes they would keep.
+    void forget(Collection<FunctionDescriptor<?, ?>> unloaded) {
+        unloaded.forEach(functions::remove);
     }
 
     // ---- reports

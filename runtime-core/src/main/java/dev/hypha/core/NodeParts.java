@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.codec.ForyCodec;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.Hello;
@@ -25,10 +26,9 @@ final class NodeParts {
     private final DistributedRuntime runtime;
     private final NodeFacts facts;
     private final Hello hello;
-    private final BoundFunctions functions;
+    private final Unit classPath;
+    private final NodeUnits units;
     private final NodeEvents events;
-    private final ValueCodec values;
-    private final Isolation isolation;
     private final Timers timers;
     private final CoarseClock clock = new CoarseClock();
     private final Executions executions;
@@ -46,7 +46,6 @@ final class NodeParts {
     private final Channels channels;
     private final Fencing fencing;
     private final Departure departure;
-    private final ClassLoader classes = Catalogues.context();
     private volatile TaskCheckpointSink checkpointSink = TaskCheckpointSink.NONE;
     private volatile boolean keepsHistory;
     private volatile List<String> logContextKeys = List.of();
@@ -67,7 +66,7 @@ final class NodeParts {
                 facts.claimed().labels(),
                 facts.claimed().taints(),
                 spec.catalogues().fingerprint());
-        this.functions = new BoundFunctions(
+        BoundFunctions functions = new BoundFunctions(
                 identity.id(),
                 spec.catalogues().functions(),
                 spec.bindings(),
@@ -75,8 +74,10 @@ final class NodeParts {
         @Nullable
         Listeners listeners = Listeners.of(identity.id(), spec.observation().listeners());
         this.events = new NodeEvents(identity.id(), listeners);
-        this.values = listeners == null ? spec.values() : new MeasuredCodec(spec.values());
-        this.isolation = new Isolation(values);
+        ValueCodec values = listeners == null ? spec.values() : new MeasuredCodec(spec.values());
+        ValueCodec results = spec.values() instanceof ForyCodec fory ? fory.renewing() : values;
+        this.classPath = new Unit("", spec.catalogues(), functions, values, results, Catalogues.context());
+        this.units = new NodeUnits(this, classPath, spec.bindings());
         this.timers = new Timers(identity.id().name());
         this.executions = new Executions(identity.id(), identity.resources(), spec.options());
         this.evictions = new Evictions(identity.id(), executions);
@@ -138,8 +139,17 @@ final class NodeParts {
 
     // ---- calls that run here
 
+    Unit classPath() {
+        return classPath;
+    }
+
+    NodeUnits units() {
+        return units;
+    }
+
+    /// The functions of the class path.
     BoundFunctions functions() {
-        return functions;
+        return classPath.functions();
     }
 
     Executions executions() {
@@ -184,11 +194,6 @@ final class NodeParts {
     /// The failure of calls for which this node has no room.
     Failure full() {
         return new Failure.Rejected(id(), Duration.ofMillis(options().retryAfterMillis()));
-    }
-
-    /// The context class loader of functions.
-    ClassLoader classes() {
-        return classes;
     }
 
     /// The runtime with which tasks spawn calls.
@@ -241,12 +246,9 @@ final class NodeParts {
         return spec.transport();
     }
 
+    /// The codec of the class path, and of connections.
     ValueCodec values() {
-        return values;
-    }
-
-    Isolation isolation() {
-        return isolation;
+        return classPath.values();
     }
 
     Channels channels() {

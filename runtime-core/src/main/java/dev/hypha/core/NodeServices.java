@@ -4,6 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.BridgeLookup;
+import dev.hypha.core.internal.bridge.UnitLoader;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
@@ -134,12 +135,25 @@ public final class NodeServices {
         }
         for (NodeService.Provider each : providers) {
             if (each.name().hashCode() == id && !stopped && !byId.containsKey(id)) {
-                NodeService service = each.start(this);
+                NodeService service = start(each);
                 started.add(service);
                 byId.put(id, service);
             }
         }
         return Optional.ofNullable(byId.get(id));
+    }
+
+    /// The threads of a service must not inherit the classes of a unit that uses it first.
+    private NodeService start(NodeService.Provider provider) {
+        Thread thread = Thread.currentThread();
+        @Nullable ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(
+                before instanceof UnitLoader ? node.classPath().classes() : before);
+        try {
+            return provider.start(this);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     void leave() {

@@ -12,8 +12,8 @@ abstract class ObservedExecution extends ExecutionContext {
     /// Null if the node has no listeners. Set before the call is admitted.
     private @Nullable ExecutionListener listener;
 
-    ObservedExecution(NodeParts node) {
-        super(node);
+    ObservedExecution(NodeParts node, Unit unit) {
+        super(node, unit);
     }
 
     /// Reports that the call has arrived on this node. Called before it is admitted.

@@ -168,7 +168,12 @@ public final class Peers {
                 .forEach(each -> best.merge(each.info().id(), each, Destination::better));
         List<Destination> all = new ArrayList<>(best.values());
         all.add(new Destination(
-                node.selfAsCandidate(), null, false, node.functions().abilities(), node.executions()));
+                node.selfAsCandidate(),
+                null,
+                false,
+                node.functions().abilities(),
+                node.units().offers(),
+                node.executions()));
         all.sort(Comparator.comparing((Destination each) -> each.info().id()));
         return all;
     }
@@ -180,7 +185,8 @@ public final class Peers {
         if (verdict != null && verdict.dead) {
             link = null; // it has connected again, but membership has not reported it as alive
         }
-        return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), node.executions());
+        UnitOffers units = link == null ? UnitOffers.UNKNOWN : link.callee().units();
+        return new Destination(peer.info(link), link, verdict != null, peer.abilities(link), units, node.executions());
     }
 
     /// Takes back calls that wait while another node has room.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Explains to people why nodes may or may not run a call.
@@ -41,6 +42,9 @@ final class PlacementReasons {
     }
 
     private Optional<String> lack(Destination candidate) {
+        if (call.unit().isPresent()) {
+            return call.unit().filter(unit -> !candidate.offers(unit)).map(unit -> UnitView.whyNot(candidate, unit));
+        }
         return Optional.ofNullable(candidate.abilities.lacking(call.function().id()))
                 .map(lack -> "has " + lack.of(call.function()));
     }
@@ -67,9 +71,15 @@ final class PlacementReasons {
     Failure unable() {
         Eligible<Destination> admitted = view.eligible(placement.rules());
         FunctionDescriptor<?, ?> function = call.function();
-        if (admitted.size() == 0
-                || view.eligible(placement.rules(), function.id()).size() > 0) {
+        if (admitted.size() == 0 || view.eligible(call).size() > 0) {
             return null;
+        }
+        if (call.unit().isPresent()) {
+            List<Destination> workers = IntStream.range(0, admitted.size())
+                    .mapToObj(admitted::candidate)
+                    .toList();
+            return new Failure.Incompatible(
+                    NodeUnits.MISSING, UnitView.whyNot(workers, call.unit().get()), false);
         }
         List<NodeId> without = new ArrayList<>();
         List<NodeId> unbound = new ArrayList<>();
@@ -112,8 +122,7 @@ final class PlacementReasons {
     /// @param destination the chosen node, or null
     /// @param trouble why a node gets fewer calls, if it does
     Explanation explain(@Nullable Destination destination, Function<NodeId, Optional<String>> trouble) {
-        Eligible<Destination> eligible =
-                view.eligible(placement.rules(), call.function().id());
+        Eligible<Destination> eligible = view.eligible(call);
         Optional<NodeId> chosen =
                 Optional.ofNullable(destination).map(each -> each.info().id());
         List<Explanation.Verdict> verdicts = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class PreparedNode implements AutoCloseable {
     private static final Logger LOG = NodeLog.of(NodeSetup.class);
 
     final String name;
+    final Map<String, String> settings = new HashMap<>();
+    private final Set<String> asked = new TreeSet<>();
     final Map<Class<?>, Object> objects = new LinkedHashMap<>();
     final Map<String, String> labels = new LinkedHashMap<>();
     final List<RuntimeListener> listeners = new ArrayList<>();
@@ -47,24 +50,10 @@ public final class PreparedNode implements AutoCloseable {
             String name,
             Map<String, String> settings,
             Map<Class<?>, Object> bindings) {
-        PreparedNode prepared = new PreparedNode(name);
-        Set<String> unused = new TreeSet<>(settings.keySet());
-        Set<String> asked = new TreeSet<>();
-        List<SetupAccess> before = new ArrayList<>();
-        for (NodeSetup each : setups) {
-            SetupAccess access = new SetupAccess(each, settings, prepared, List.copyOf(before));
-            try {
-                access.run();
-            } catch (RuntimeException | Error e) {
-                prepared.close();
-                prepared.listeners.forEach(RuntimeListener::discarded);
-                throw e;
-            }
-            before.add(access);
-            asked.addAll(access.asked());
-            LOG.info("node {} was set up by {}", name, SetupFinder.named(each.getClass()));
-        }
+        PreparedNode prepared = run(setups, name, settings);
         prepared.objects.putAll(bindings);
+        Set<String> asked = prepared.asked;
+        Set<String> unused = new TreeSet<>(settings.keySet());
         unused.removeAll(asked);
         if (!unused.isEmpty()) {
             LOG.warn(
@@ -77,6 +66,39 @@ public final class PreparedNode implements AutoCloseable {
                     onClassPath
                             ? "listed in " + SetupFinder.LIST
                             : "given to the runtime's builder, or setupsOnClassPath() switched on");
+        }
+        return prepared;
+    }
+
+    /// Runs the setups of a unit. The node has started long ago, so they cannot change it.
+    static PreparedNode ofUnit(String version, List<NodeSetup> setups, String name, Map<String, String> settings) {
+        PreparedNode prepared = run(setups, name, settings);
+        if (!prepared.labels.isEmpty() || !prepared.listeners.isEmpty()) {
+            LOG.warn(
+                    "node {} ignores the labels and listeners of {}; a unit's setup can only bind objects",
+                    name,
+                    version);
+            prepared.listeners.forEach(RuntimeListener::discarded);
+        }
+        return prepared;
+    }
+
+    private static PreparedNode run(Collection<NodeSetup> setups, String name, Map<String, String> settings) {
+        PreparedNode prepared = new PreparedNode(name);
+        prepared.settings.putAll(settings);
+        List<SetupAccess> before = new ArrayList<>();
+        for (NodeSetup each : setups) {
+            SetupAccess access = new SetupAccess(each, settings, prepared, List.copyOf(before));
+            try {
+                access.run();
+            } catch (RuntimeException | Error e) {
+                prepared.close();
+                prepared.listeners.forEach(RuntimeListener::discarded);
+                throw e;
+            }
+            before.add(access);
+            prepared.asked.addAll(access.asked());
+            LOG.info("node {} was set up by {}", name, SetupFinder.named(each.getClass()));
         }
         return prepared;
     }

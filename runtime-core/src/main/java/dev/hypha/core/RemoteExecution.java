@@ -63,13 +63,14 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @SuppressWarnings("ReferenceEquality") // the constant is meant
     RemoteExecution(
             CalleeSession session,
+            Unit unit,
             FunctionDescriptor<?, ?> function,
             long callId,
             long sequence,
             SpawnOptions options,
             Object arguments,
             int credit) {
-        super(session.node());
+        super(session.node(), unit);
         this.session = session;
         this.function = function;
         this.deadlineNanos = options.timeoutNanos() == 0 ? 0 : deadline(options.timeoutNanos());
@@ -113,7 +114,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         arguments = null;
         if (taken instanceof RetainedBody retained) {
             try (retained) {
-                return function.readArguments(retained.reader());
+                return function.readArguments(unit.reader(retained.reader()));
             } catch (RuntimeException | Error e) {
                 throw new CallRefusedException(OutcomeFrame.unreadable(function, e));
             }
@@ -146,7 +147,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         } else {
             OutgoingBody encoded = session.connection().newBody();
             try {
-                OutcomeFrame.writeResult(function, value, encoded);
+                OutcomeFrame.writeResult(function, value, unit.writer(encoded));
                 result = encoded;
             } catch (OutOfMemoryError e) {
                 encoded.close();
@@ -218,7 +219,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             out.append(encoded);
             encoded.close();
         } else {
-            OutcomeFrame.writeResult(function, result, out);
+            OutcomeFrame.writeResult(function, result, unit.writer(out));
         }
     }
 
@@ -257,6 +258,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             deadlineTimer.cancel(false);
         }
         session.ended(this);
+        leaveUnit();
     }
 
     /// Starts a timer for the deadline on this node too, because the caller may be unreachable by then. Called

@@ -34,7 +34,7 @@ enum RetryDecision {
             SpawnExtras more = call.known();
             return new Attempt(
                     call.call().retries(),
-                    !call.isCancelRequested() && call.call().function().traits().idempotent(),
+                    !call.isCancelRequested() && call.isIdempotent(),
                     call.attempt() - more.moves,
                     more.lostNodes().size());
         }
@@ -51,6 +51,7 @@ enum RetryDecision {
         return switch (failure) {
             case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _ -> ANOTHER_NODE;
             case Failure.Incompatible _ when Abilities.Lack.of(failure) != null -> NODE_THAT_HAS_IT;
+            case Failure.Incompatible _ when failure.code().equals(NodeUnits.MISSING) -> ANOTHER_NODE;
             case Failure.Moved _ when attempt.repeatable -> GOES_ON;
             case Failure.Lost _ when attempt.repeatable && attempt.lostNodes >= LOST_NODES_MAX -> POISONED;
             case Failure.Lost _, Failure.Threw _, Failure.Evicted _

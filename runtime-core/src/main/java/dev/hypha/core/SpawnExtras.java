@@ -11,16 +11,18 @@ import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.transport.OutgoingBody;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Data that only some spawned calls need: calls with a deadline, with arguments that are encoded before they are
 /// sent, with a checkpoint, or with more than one attempt.
 final class SpawnExtras {
+    private static final Failure NOT_PLACED = new Failure.NotStarted("not placed");
+
     /// For calls that need none of this data. Must not be changed.
     static final SpawnExtras NONE = new SpawnExtras();
 
@@ -36,18 +38,19 @@ final class SpawnExtras {
 
     // ---- placement
 
-    /// The nodes that have refused the current attempt.
-    final Set<Object> tried = new HashSet<>();
+    /// The nodes that have refused the current attempt. It is replaced, not changed, so most calls need no set.
+    volatile Set<Object> tried = Set.of();
 
-    volatile Failure lastRefusal = new Failure.NotStarted("not placed");
+    volatile Failure lastRefusal = NOT_PLACED;
     /// When the wait for nodes ends, by `System.nanoTime()`; 0 if it has not begun.
     long placingUntilNanos;
 
-    /// Whether one of the nodes that have refused the attempt will take it when other large calls have ended.
-    volatile boolean waitsForMemory;
+    /// Whether one of the nodes that have refused the attempt will take it when other large calls have ended, or
+    /// when it has loaded the unit.
+    volatile boolean fitsLater;
 
     /// How often the call has waited for that.
-    int memoryWaits;
+    int laterWaits;
 
     /// Whether the last node of the call was draining.
     volatile boolean leftDrainingNode;
@@ -71,7 +74,7 @@ final class SpawnExtras {
     volatile Set<NodeId> failedAt = Set.of();
 
     /// The nodes that were lost with the call.
-    private final Set<NodeId> lostNodes = new LinkedHashSet<>();
+    private volatile List<NodeId> lostNodes = List.of();
 
     // ---- data that is sent with the call
 
@@ -149,12 +152,19 @@ final class SpawnExtras {
         failedAt = all;
     }
 
+    void refusedBy(NodeId node) {
+        Set<Object> all = new HashSet<>(tried);
+        all.add(node);
+        tried = all;
+    }
+
     void lostWith(NodeId lost) {
-        lostNodes.add(lost);
+        lostNodes =
+                Stream.concat(lostNodes.stream(), Stream.of(lost)).distinct().toList();
     }
 
     List<NodeId> lostNodes() {
-        return List.copyOf(lostNodes);
+        return lostNodes;
     }
 
     /// The failure of a call that no node accepts any more. If an earlier attempt may have run, this is the

@@ -50,7 +50,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     private volatile @Nullable SpawnExtras extras;
 
     SpawnedCall(Call<R> call, NodeParts node, long sequence, @Nullable Execution parent, boolean detached) {
-        super(call);
+        super(Unit.keptInOwn(call));
         this.node = node;
         this.sequence = sequence;
         this.parent = detached ? null : parent; // else a task that detaches its successor would keep all before it
@@ -154,6 +154,28 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     // ---- being placed
 
+    /// The unit whose code has made the call, and whose codec therefore encodes it.
+    Unit origin() {
+        return node.units().of(call().function());
+    }
+
+    /// Chooses the active version, unless the call has one. It keeps that for all attempts.
+    void pin(UnitView units) {
+        @Nullable String version = units.active().get(call().unit().orElse(""));
+        if (version != null) {
+            runsIn(version);
+        }
+    }
+
+    /// Whether the function says that it is idempotent, or the deployment of its unit does.
+    boolean isIdempotent() {
+        FunctionDescriptor<?, R> function = call().function();
+        return function.traits().idempotent()
+                || call().unit()
+                        .filter(version -> node.peers().destinations().units().isIdempotent(version, function.id()))
+                        .isPresent();
+    }
+
     boolean isCancelRequested() {
         return cancelRequested;
     }
@@ -253,7 +275,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     void writeArguments(WireWriter out) {
         @Nullable Object kept = known().arguments;
         ((FunctionDescriptor<Object, ?>) call().function())
-                .writeArguments(kept == null ? call().arguments() : kept, out);
+                .writeArguments(kept == null ? call().arguments() : kept, origin().writer(out));
     }
 
     @Override
@@ -411,7 +433,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     /// Continues from the state that another task has saved, as if an earlier attempt of this call had saved it.
     private void resume(Object state) {
-        Checkpoint checkpoint = Checkpoint.of(call().function(), state, node.values());
+        Checkpoint checkpoint = Checkpoint.of(call().function(), state, origin().values());
         extras().checkpoint = checkpoint;
         node.checkpointSink().keep(id(), call(), checkpoint.asBuffer());
     }

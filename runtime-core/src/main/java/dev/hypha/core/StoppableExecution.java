@@ -18,8 +18,8 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
     /// The thread that runs the function. Written before [#STARTED] is set, and read only after that bit was seen.
     private @Nullable Thread thread;
 
-    StoppableExecution(NodeParts node) {
-        super(node);
+    StoppableExecution(NodeParts node, Unit unit) {
+        super(node, unit);
     }
 
     /// Reports a failure instead of a result. The caller of this method must have claimed the end.

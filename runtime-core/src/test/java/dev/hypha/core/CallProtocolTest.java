@@ -158,7 +158,7 @@ class CallProtocolTest extends ChannelProtocolFixture {
         peer.send(FrameType.SPAWN, DEMANDS, 1, out -> {
             out.writeLong(TestFunctionsCalls.SLEEP.id());
             out.writeLong(1);
-            out.writeByte((byte) 32);
+            out.writeByte((byte) 64);
         });
         peer.assertClosedFor("unknown flags");
     }

@@ -8,6 +8,7 @@ import dev.hypha.Progress;
 import dev.hypha.Taint;
 import dev.hypha.ThrowableData;
 import dev.hypha.Toleration;
+import dev.hypha.core.internal.bridge.UnitOffer;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
@@ -22,6 +23,7 @@ import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
+import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +87,17 @@ enum GoldenCallFrame {
             new Spawned(
                     idOfAdd(),
                     26,
-                    new SpawnOptions(0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null))),
+                    new SpawnOptions(0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null))),
+    SPAWN_IN_UNIT(
+            spawn(TestFunctionsCalls.add(2, 3).in("shop:2"), 1, false, 0),
+            new Spawned(
+                    idOfAdd(),
+                    26,
+                    new SpawnOptions(
+                            0, 1, 0, "", false, Demands.NONE, one(), null, null, LogEntries.NONE, null, "shop:2"))),
+    UNIT_OFFERED(new UnitFrame.Offered(new UnitOffer("shop:2", 3, "no room", Set.of(7L, 1L)))),
+    UNIT_WITHDRAWN(new UnitFrame.Withdrawn("shop:1")),
+    UNIT_COMPLETE(new UnitFrame.Complete()),
     CHECKPOINT(checkpointFrame(), checkpoint()),
     AVOIDED(avoided(), avoided()),
     GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, CalleeSession.GOAWAY_CUTS_OFF, 0), null),
@@ -129,6 +142,10 @@ enum GoldenCallFrame {
         this.content = content;
     }
 
+    GoldenCallFrame(UnitFrame change) {
+        this(change, change);
+    }
+
     GoldenCallFrame(Progress progress) {
         this(new ProgressFrame(9, progress), progress);
     }
@@ -151,6 +168,7 @@ enum GoldenCallFrame {
                     SPAWN_WITH_CALLERS_AND_TRACE,
                     SPAWN_WITH_NAME,
                     SPAWN_WITH_LOG_CONTEXT,
+                    SPAWN_IN_UNIT,
                     SPAWN_WITH_ALL_THERE_IS,
                     SPAWN_WITH_DEMANDS_AND_CHECKPOINT -> {
                 Spawned read = new Spawned(
@@ -163,6 +181,7 @@ enum GoldenCallFrame {
             case FACTS -> FactsFrame.read(in);
             case FUNCTIONS -> FunctionsFrame.read(in);
             case AVOIDED -> AvoidedFrame.read(in);
+            case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
             case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;
             default ->
@@ -198,7 +217,8 @@ enum GoldenCallFrame {
                         null,
                         null,
                         LogEntries.NONE,
-                        checkpoint));
+                        checkpoint,
+                        null));
     }
 
     /// The same frame with a trace context.
@@ -222,7 +242,8 @@ enum GoldenCallFrame {
                         trace,
                         name,
                         options.logEntries(),
-                        options.checkpoint()));
+                        options.checkpoint(),
+                        null));
     }
 
     private static LogEntries logEntries() {

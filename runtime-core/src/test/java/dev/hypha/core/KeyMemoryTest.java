@@ -51,13 +51,13 @@ class KeyMemoryTest {
             KeyedOutcomes keys = new KeyedOutcomes(1_000);
             SpawnedCall<byte[]> call =
                     new SpawnedCall<>(TestFunctionsCalls.echo(new byte[0]), node.parts(), 1, null, false);
-            LocalExecution first =
-                    new LocalExecution(node.parts(), call, call.call().arguments());
+            LocalExecution first = new LocalExecution(
+                    node.parts(), node.parts().classPath(), call, call.call().arguments());
             assertTrue(keys.isFirst(first, "page"));
             KeyedOutcomes.succeeded(first, new byte[2_000], null);
 
-            LocalExecution repeated =
-                    new LocalExecution(node.parts(), call, call.call().arguments());
+            LocalExecution repeated = new LocalExecution(
+                    node.parts(), node.parts().classPath(), call, call.call().arguments());
             call.goesTo(repeated);
             assertFalse(keys.isFirst(repeated, "page"));
             Failure failure =

@@ -20,7 +20,7 @@ final class TestOwner extends Execution {
     }
 
     TestOwner(Node node, Callers callers) {
-        super(node.parts());
+        super(node.parts(), node.parts().classPath());
         this.callers = callers;
     }
 

@@ -39,8 +39,9 @@ class WaitedForTest {
     private static RemoteExecution execution(CalleeSession session, long bytes) {
         Demands demands = new Demands(Map.of("memory", bytes), false, List.of());
         SpawnOptions options =
-                new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, LogEntries.NONE, null);
-        return new RemoteExecution(session, HeldFunctionsCalls.HOLD, bytes, bytes, options, "", 0);
+                new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, LogEntries.NONE, null, null);
+        return new RemoteExecution(
+                session, session.node().classPath(), HeldFunctionsCalls.HOLD, bytes, bytes, options, "", 0);
     }
 
     /// A connection that leads to no other node.

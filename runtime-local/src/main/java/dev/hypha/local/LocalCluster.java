@@ -69,6 +69,7 @@ record LocalCluster(
                         new Observation(listeners, Optional::empty),
                         each.options(options))));
                 nodes.getLast().logContextKeys(logContextKeys);
+                nodes.getLast().setUpBy(prepared);
             }
         } catch (RuntimeException e) {
             nodes.forEach(Node::kill);

@@ -23,6 +23,8 @@ public final class Samples {
             new Sample(
                     "billing", "an application: files, prices, failures, upgrades (see --help)", BillingSample::main),
             new Sample("durable", "orders in steps outlive a kill of every process", DurableSample::main),
+            new Sample("units", "a second version is activated under load, and taken back", UnitsSample::main),
+            new Sample("wasm", "one function in C, Rust and AssemblyScript, and an endless loop", WasmSample::main),
             new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),
             new Sample(
                     "rollout",

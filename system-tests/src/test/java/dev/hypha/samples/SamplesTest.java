@@ -95,6 +95,15 @@ class SamplesTest {
     }
 
     @Test
+    @Timeout(300)
+    @Tag("long")
+    void unitsChangeVersionsUnderLoadAndModulesAgree() throws Exception {
+        for (String name : List.of("units", "wasm")) {
+            var _ = SampleJvms.start(Samples.class, name).endsWith(0); // they check their results
+        }
+    }
+
+    @Test
     void wordCountAddsUpTheFiles(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.txt"), "To be, or not to be");
         Files.writeString(directory.resolve("b.txt"), "that is the question: to");

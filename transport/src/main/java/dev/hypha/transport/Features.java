@@ -33,6 +33,9 @@ public final class Features {
     /// The node's coordination knows the second format of its requests, log entries and snapshots.
     public static final long COORDINATION_2 = 1 << 9;
 
+    /// A callee reports its units of code, and a SPAWN frame may name one.
+    public static final long UNITS = 1 << 10;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -43,7 +46,8 @@ public final class Features {
             | LOG_CONTEXT
             | ORPHANS
             | CUT_OFF
-            | COORDINATION_2;
+            | COORDINATION_2
+            | UNITS;
 
     private Features() {}
 }

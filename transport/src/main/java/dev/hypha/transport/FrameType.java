@@ -48,6 +48,9 @@ public final class FrameType {
     /// The functions for which the caller avoids the callee.
     public static final byte AVOIDED = 27;
 
+    /// A version of a unit of code that the callee offers, or no longer offers.
+    public static final byte UNIT = 28;
+
     /// Connect a sender to the receiver of a name.
     public static final byte CHANNEL_OPEN = 32;
     /// Bytes of a channel.

@@ -1,10 +1,13 @@
 package dev.hypha.blobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeInfo;
 import dev.hypha.blobs.Shop.Prices;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Hold;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -13,10 +16,15 @@ import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +52,11 @@ class LargeFileTest {
             ClusterRuntime node = ClusterRuntime.builder()
                     .listen("tcp://127.0.0.1:0")
                     .peers(peers)
+                    .node(
+                            peers.length == 0
+                                    ? "first"
+                                    : "other-" + ProcessHandle.current().pid())
+                    .coordination(Map.of("algorithm", "single", "members", "first"))
                     .start();
             System.out.println("at " + node.endpoint().orElseThrow());
             new CountDownLatch(1).await();
@@ -83,7 +96,7 @@ class LargeFileTest {
         try (ClusterRuntime client =
                 ClusterRuntime.builder().client().peers(first).start()) {
             awaitWorkers(client, 3);
-            try (Share<MemorySegment> file = Sharing.of(client).file(folder.resolve("data"))) {
+            try (Share<MemorySegment> file = shareBesideOtherWork(client)) {
                 for (var each : client.spawnEverywhere(ShopCalls.sum(file.ref()))) {
                     assertEquals(sum, each.join());
                 }
@@ -99,6 +112,57 @@ class LargeFileTest {
             }
             assertEquals(0, largeFiles());
         }
+    }
+
+    /// Brings the file to all workers, while a lock is renewed and small calls go on.
+    private Share<MemorySegment> shareBesideOtherWork(ClusterRuntime client) throws Exception {
+        long usual = 0;
+        for (int round = 0; round < (TRIAL ? 10 : 1); round++) { // all but the last warm up
+            long until = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+            usual = p99Micros(client, () -> System.nanoTime() - until >= 0);
+        }
+        long busy = p99MicrosOnBusyCores(client);
+        try (Hold lock =
+                Coordination.of(client).lock("file", Duration.ofSeconds(TRIAL ? 3 : 30), Duration.ofMinutes(1))) {
+            FutureTask<Share<MemorySegment>> sharing = new FutureTask<>(() -> {
+                Share<MemorySegment> file = Sharing.of(client).file(folder.resolve("data"));
+                for (var each : client.spawnEverywhere(ShopCalls.size(file.ref()))) {
+                    assertEquals(Files.size(folder.resolve("data")), each.join());
+                }
+                return file;
+            });
+            Thread.ofVirtual().start(sharing);
+            long beside = p99Micros(client, sharing::isDone);
+            System.out.printf(
+                    "p99 of small calls: %d us; %d us on busy cores; %d us beside the file%n", usual, busy, beside);
+            assertTrue(lock.valid());
+            return sharing.get();
+        }
+    }
+
+    /// The workers share this machine, so a transfer keeps all its cores busy.
+    private static long p99MicrosOnBusyCores(ClusterRuntime client) throws InterruptedException {
+        long until = System.nanoTime() + Duration.ofSeconds(TRIAL ? 3 : 1).toNanos();
+        BooleanSupplier done = () -> System.nanoTime() - until >= 0;
+        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+            Thread.ofPlatform().daemon().start(() -> {
+                while (!done.getAsBoolean()) {
+                    Thread.onSpinWait();
+                }
+            });
+        }
+        return p99Micros(client, done);
+    }
+
+    private static long p99Micros(ClusterRuntime client, BooleanSupplier done) throws InterruptedException {
+        List<Long> micros = new ArrayList<>();
+        do {
+            long begun = System.nanoTime();
+            assertEquals(1, client.spawn(ShopCalls.one()).join());
+            micros.add((System.nanoTime() - begun) / 1000);
+        } while (!done.getAsBoolean());
+        Collections.sort(micros);
+        return micros.get(micros.size() * 99 / 100);
     }
 
     private static void awaitWorkers(ClusterRuntime client, int count) {

@@ -41,11 +41,16 @@ class LostCopiesTest {
             List<String> keepers = nodes.keepers();
             String keeper = keepers.contains("node-4") ? "node-4" : keepers.getFirst();
             String reader = nodes.other(keepers);
-            var call =
-                    nodes.cluster().client().spawn(ShopCalls.price(prices, 9).on(Placement.onNode(new NodeId(reader))));
+            Placement there = Placement.onNode(new NodeId(reader));
+            Shop.GATES.put("detached", new CountDownLatch(1));
+            var _ = nodes.cluster()
+                    .runtime("node-4")
+                    .detach(ShopCalls.openIfPriced("detached", prices, 7).on(there));
             Await.until(() -> nodes.metric(reader, "received") > 0);
+            var call = nodes.cluster().client().spawn(ShopCalls.price(prices, 9).on(there));
             Stream.of(keeper, "node-4").distinct().forEach(nodes.cluster()::kill);
             assertEquals(9, call.join());
+            Shop.GATES.get("detached").await();
             Await.until(() -> nodes.keepers().size() >= 2);
         }
     }

@@ -64,6 +64,19 @@ final class Shop {
         return sum;
     }
 
+    @DistributedFunction(idempotent = true)
+    static long size(Shared<MemorySegment> file) {
+        return file.get().byteSize();
+    }
+
+    /// Has no caller that could take a result.
+    @DistributedFunction
+    static void openIfPriced(String gate, Shared<Prices> prices, int article) {
+        if (price(prices, article) == article) {
+            GATES.get(gate).countDown();
+        }
+    }
+
     @DistributedFunction
     static void erase(Shared<MemorySegment> file) {
         file.get().fill((byte) 0);

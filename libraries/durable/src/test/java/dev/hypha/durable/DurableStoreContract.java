@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Timeout;
 /// What both databases must do. It drives the store without workers, so every order of events is fixed.
 @Timeout(180)
 abstract class DurableStoreContract {
-    private static final CallKind KIND = new CallKind(7, "f", 0, "");
+    private static final CallKind KIND = new CallKind(7, "f", 0, "", "");
     private static final CheckedBytes BYTES = CheckedBytes.of(ByteBuffer.wrap(new byte[] {1, 2, 3}));
     private static final Failure BROKEN = new Failure.Incompatible("HYP-TEST-001", "broken", true);
 

@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.algorithms.BreadthFirstSearch;
 import dev.hypha.graph.algorithms.ClusteringCoefficient;
@@ -10,6 +11,7 @@ import dev.hypha.graph.algorithms.ShortestPaths;
 import dev.hypha.graph.algorithms.TriangleCount;
 import dev.hypha.spi.internal.Services;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,8 +55,22 @@ final class Algorithms {
         return all;
     }
 
+    /// The unit that an algorithm belongs to. Only workers can create such an algorithm.
+    static Optional<UnitPart> unitOf(String name) {
+        return UnitPart.parse(name).filter(_ -> !all().containsKey(name));
+    }
+
     static GraphProgram create(String name, Map<String, String> parameters) {
         Map<String, AlgorithmProvider> all = all();
+        unitOf(name).ifPresent(part -> {
+            all.clear();
+            try {
+                part.servicesInTask(AlgorithmProvider.class)
+                        .forEach(each -> all.putIfAbsent(part.unit() + "/" + each.name(), each));
+            } catch (IllegalArgumentException e) {
+                throw new GraphException(Kind.SPECIFICATION, String.valueOf(e.getMessage()), e);
+            }
+        });
         AlgorithmProvider provider = all.get(name);
         if (provider == null) {
             throw new GraphException(

@@ -72,7 +72,7 @@ public final class GraphCluster {
     private static SubmittedJob submit(DistributedRuntime runtime, JobSpec spec, UUID submission)
             throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
-        GraphPlan plan = new GraphPlan(JobPaths.checked(spec));
+        GraphPlan plan = new GraphPlan(JobPaths.checked(spec).pinned(runtime));
         master.ensure(plan.checkpoints());
         String request = submission.toString().replace("-", "").substring(0, REQUEST_LENGTH);
         return new SubmittedJob(

@@ -1,6 +1,9 @@
 package dev.hypha.graph;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.Placement;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.graph.GraphException.Kind;
 import dev.hypha.graph.internal.edges.Needs;
 import java.nio.file.Path;
@@ -148,15 +151,32 @@ public record JobSpec(
         String which = algorithm;
         Schema graph = schema;
         problems.of("source", () -> sourceOf(from, graph));
-        problems.of("algorithm", () -> Algorithms.create(which, with))
-                .ifPresent(program -> problems.check(
-                        graph.weighted() || !Needs.of(program).weights(),
-                        "graph.weighted is false, and " + which + " needs weights"));
+        if (Algorithms.unitOf(which).isEmpty()) {
+            problems.of("algorithm", () -> Algorithms.create(which, with))
+                    .ifPresent(program -> problems.check(
+                            graph.weighted() || !Needs.of(program).weights(),
+                            "graph.weighted is false, and " + which + " needs weights"));
+        }
         problems.of("sink", () -> sinkOf(to));
         problems.refuse();
         source = from;
         parameters = with;
         sink = to;
+    }
+
+    /// The same job with the version of its algorithm's unit, which it keeps.
+    JobSpec pinned(DistributedRuntime runtime) throws InterruptedException {
+        Optional<UnitPart> part = Algorithms.unitOf(algorithm);
+        if (part.isEmpty()) {
+            return this;
+        }
+        try {
+            String version = NodeBridge.of(runtime).units().versionOf(part.get().unit());
+            String pinned = version + "/" + part.get().name();
+            return new JobSpec(name, source, schema, pinned, parameters, sink, execution, checkpoint, state);
+        } catch (IllegalStateException e) {
+            throw new GraphException(Kind.SPECIFICATION, "algorithm.name is '" + algorithm + "': " + e.getMessage(), e);
+        }
     }
 
     /// Opens the graph's source.

@@ -4,6 +4,7 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
+import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.jobs.internal.StoreSettings;
 import dev.hypha.spi.internal.Services;
 import dev.hypha.spi.internal.TypedPath;
@@ -171,6 +172,19 @@ final class SpecReader {
         String type = options.text(key);
         if (type.isEmpty()) {
             return Optional.empty();
+        }
+        Optional<UnitPart> ofUnit = UnitPart.parse(type).filter(_ -> !all.containsKey(type));
+        if (ofUnit.isPresent()) {
+            all.clear();
+            var extensions = attempt(path, () -> ofUnit.get().servicesInTask(StreamExtension.class));
+            if (extensions.isEmpty()) {
+                return Optional.empty();
+            }
+            extensions
+                    .get()
+                    .forEach(extension -> offered.apply(extension)
+                            .forEach((name, factory) ->
+                                    all.putIfAbsent(ofUnit.get().unit() + "/" + name, factory)));
         }
         Optional<T> part =
                 choose(options, key, type, all).flatMap(factory -> attempt(path, () -> factory.apply(options)));

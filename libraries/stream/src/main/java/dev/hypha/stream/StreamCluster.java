@@ -54,8 +54,9 @@ public final class StreamCluster {
         return submitAs(runtime, spec, HexFormat.of().toHexDigits(StableHash.of(idempotencyKey), 12));
     }
 
-    static SubmittedStream submitAs(DistributedRuntime runtime, StreamSpec spec, String submission)
+    static SubmittedStream submitAs(DistributedRuntime runtime, StreamSpec given, String submission)
             throws InterruptedException {
+        StreamSpec spec = given.pinned(runtime);
         StreamPlan.Checked checked = check(runtime, spec, submission);
         checked.preview().refuseMisfits();
         StreamPlan plan = new StreamPlan(

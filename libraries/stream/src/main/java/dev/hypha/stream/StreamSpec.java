@@ -1,5 +1,6 @@
 package dev.hypha.stream;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.stream.internal.data.Json;
 import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.state.Resumption;
@@ -103,6 +104,10 @@ public final class StreamSpec {
     /// The same job, with [StreamJob#resetEventTime].
     public StreamSpec resetEventTime() {
         return with("resume", "reset-event-time", true);
+    }
+
+    StreamSpec pinned(DistributedRuntime runtime) throws InterruptedException {
+        return new StreamSpec(UnitVersions.pin(runtime, values));
     }
 
     private StreamSpec with(String section, String key, Object value) {

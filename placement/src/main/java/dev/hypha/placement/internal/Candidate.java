@@ -26,6 +26,14 @@ public interface Candidate {
     /// @return true if functions need not be checked one by one
     boolean canRunAll();
 
+    /// Whether the node offers a version of a unit of code.
+    ///
+    /// @param version such as `shop:2`
+    /// @return false unless it has reported so
+    default boolean offers(String version) {
+        return false;
+    }
+
     /// Whether a call that requires these resources would have to wait there, according to the last reports.
     ///
     /// @param resources the required amounts by name

@@ -47,12 +47,8 @@ public final class Chooser {
     public <C extends Candidate> @Nullable C choose(
             NodesView<C> view, Call<?> call, long sequence, Set<Object> tried, SpreadCounts.@Nullable Holder holder) {
         Placement placement = call.options().placement();
-        long function = call.function().id();
         Optional<String> key = call.options().idempotencyKey();
-        Eligible<C> untried = (key.isPresent()
-                        ? view.remembering(placement.rules(), function)
-                        : view.eligible(placement.rules(), function))
-                .without(tried);
+        Eligible<C> untried = (key.isPresent() ? view.remembering(call) : view.eligible(call)).without(tried);
         if (untried.size() == 0) {
             return null;
         }

@@ -114,6 +114,11 @@ public final class Eligible<C extends Candidate> implements PlacementStrategy.Ca
         return found;
     }
 
+    /// Returns the nodes that offer a version of a unit. It needs no cache, as all or none of them mostly do.
+    Eligible<C> offering(String version) {
+        return only(each -> each.offers(version));
+    }
+
     private synchronized Map<Long, Eligible<C>> byFunction() {
         @Nullable Map<Long, Eligible<C>> known = byFunction;
         if (known == null) {

@@ -1,5 +1,6 @@
 package dev.hypha.placement.internal;
 
+import dev.hypha.Call;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Placement.Rules;
@@ -110,16 +111,33 @@ public final class NodesView<C extends Candidate> {
                 : able;
     }
 
+    /// Returns the nodes that may run a call: those that its placement admits, and that have its function or unit.
+    ///
+    /// @param call a call whose unit, if it has one, has a version
+    /// @return the nodes, the best first
+    public Eligible<C> eligible(Call<?> call) {
+        Rules rules = call.placement().rules();
+        if (call.unit().isEmpty()) {
+            return eligible(rules, call.function().id());
+        }
+        Eligible<C> able = eligible(rules).offering(call.unit().get());
+        return able.size() == 0 ? select(usable(), rules).offering(call.unit().get()) : able;
+    }
+
     private List<C> usable() {
         return candidates.stream().filter(Candidate::isUsable).toList();
     }
 
     /// Returns the same nodes, and also those that are suspected to be dead. These may be alive, and remember the
     /// calls of a key.
-    Eligible<C> remembering(Rules rules, long function) {
-        return candidates.stream().anyMatch(Candidate::isSuspect)
-                ? select(usable(), rules).able(function)
-                : eligible(rules, function);
+    Eligible<C> remembering(Call<?> call) {
+        if (candidates.stream().noneMatch(Candidate::isSuspect)) {
+            return eligible(call);
+        }
+        Eligible<C> admitted = select(usable(), call.placement().rules());
+        return call.unit()
+                .map(admitted::offering)
+                .orElseGet(() -> admitted.able(call.function().id()));
     }
 
     /// Selects nodes that are suspected to be dead only if there are no others.

@@ -26,11 +26,9 @@ public final class Services {
             // by name, because a loader may have its own copy of a class that its parent also has
             Set<String> known =
                     all.stream().map(each -> each.getClass().getName()).collect(Collectors.toSet());
-            for (T each : ServiceLoader.load(service, loader)) {
-                if (!known.contains(each.getClass().getName())) {
-                    all.add(each);
-                }
-            }
+            ServiceLoader.load(service, loader).stream()
+                    .filter(each -> !known.contains(each.type().getName()))
+                    .forEach(each -> all.add(each.get()));
         }
         return all;
     }

@@ -8,6 +8,9 @@ import dev.hypha.Outcome.Failed;
 import dev.hypha.Outcome.Success;
 import dev.hypha.ProgressLine;
 import dev.hypha.RetryPolicy;
+import dev.hypha.Shared;
+import dev.hypha.blobs.Share;
+import dev.hypha.blobs.Sharing;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.CharacterCodingException;
@@ -20,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Creates bills for many order files: one call for each file, on any worker that has the price list.
+/// Creates bills for many order files: one call for each file, on any worker. The prices travel to each only once.
 ///
 /// @param amounts the amount that each customer owes
 /// @param failures the reasons why files could not be billed
@@ -30,14 +33,17 @@ record Billing(Map<String, BigDecimal> amounts, Map<Path, String> failures) {
     /// @param files the order files
     /// @param cluster where the workers are
     /// @param shown gets the progress line: whoever prints meanwhile does it by [ProgressLine#print]
-    static Billing of(List<Path> files, DistributedRuntime cluster, Consumer<ProgressLine> shown) {
+    static Billing of(List<Path> files, DistributedRuntime cluster, Consumer<ProgressLine> shown)
+            throws InterruptedException {
         Billing billing = new Billing(new TreeMap<>(), new TreeMap<>());
-        try (JoinScope<List<Bill>> scope = cluster.<List<Bill>>scope(12).within(Duration.ofMinutes(5));
+        try (Share<Map<String, BigDecimal>> prices = Sharing.of(cluster).put(OrderFiles.PRICES);
+                JoinScope<List<Bill>> scope = cluster.<List<Bill>>scope(12).within(Duration.ofMinutes(5));
                 ProgressLine line = ProgressLine.of(scope, files.size())) {
             shown.accept(line);
             Iterable<Orders> readable =
                     () -> files.stream().flatMap(billing::read).iterator();
-            for (InputOutcome<Orders, List<Bill>> orders : scope.eachInput(readable, Billing::call)) {
+            for (InputOutcome<Orders, List<Bill>> orders :
+                    scope.eachInput(readable, each -> call(prices.ref(), each))) {
                 switch (orders.outcome()) {
                     case Success(var bills) ->
                         bills.forEach(each -> billing.amounts.merge(each.customer(), each.amount(), BigDecimal::add));
@@ -67,8 +73,8 @@ record Billing(Map<String, BigDecimal> amounts, Map<Path, String> failures) {
         return Stream.empty();
     }
 
-    private static Call<List<Bill>> call(Orders orders) {
-        return PriceListCalls.bill(orders.text())
+    private static Call<List<Bill>> call(Shared<Map<String, BigDecimal>> prices, Orders orders) {
+        return PriceListCalls.bill(prices, orders.text())
                 .named(orders.file().getFileName().toString())
                 .retrying(RetryPolicy.upTo(3).except(IllegalArgumentException.class));
     }

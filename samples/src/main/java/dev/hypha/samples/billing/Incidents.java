@@ -1,14 +1,13 @@
 package dev.hypha.samples.billing;
 
 import dev.hypha.ProgressLine;
+import dev.hypha.samples.workers.NextVersion;
 import dev.hypha.samples.workers.Program;
 import dev.hypha.samples.workers.WorkerProcess;
 import dev.hypha.samples.workers.Workers;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
@@ -33,7 +32,7 @@ final class Incidents {
                 kill();
             }
             if (upgrade) {
-                Program next = program.with(nextVersion());
+                Program next = program.with(NextVersion.folder());
                 replaceAll("Upgraded: ", next);
                 callNewFunction(next);
                 replaceAll("And back: ", program);
@@ -105,20 +104,5 @@ final class Incidents {
             throw new IOException("the client of the next version failed: " + said);
         }
         out.accept("New call: " + said.strip());
-    }
-
-    /// The folder of the next version. The build compiles `src/main/upgraded` to a folder beside the other
-    /// classes.
-    private static Path nextVersion() throws IOException, URISyntaxException {
-        Path folder = Path.of(Incidents.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI())
-                .resolveSibling("upgraded");
-        if (!Files.isDirectory(folder)) { // Java ignores what is missing on a class path
-            throw new IOException("the next version has not been built: there is no folder " + folder);
-        }
-        return folder;
     }
 }

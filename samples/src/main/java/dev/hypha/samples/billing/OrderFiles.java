@@ -1,17 +1,27 @@
 package dev.hypha.samples.billing;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
 /// Generates order files, a few of them with errors.
 final class OrderFiles {
+    static final Map<String, BigDecimal> PRICES = Map.of(
+            "bread", new BigDecimal("3.20"),
+            "cheese", new BigDecimal("7.45"),
+            "coffee", new BigDecimal("11.90"),
+            "honey", new BigDecimal("6.80"),
+            "olives", new BigDecimal("4.15"),
+            "tea", new BigDecimal("5.60"));
+
     private static final List<String> PRODUCTS =
-            PriceListSetup.PRICES.keySet().stream().sorted().toList();
+            PRICES.keySet().stream().sorted().toList();
     private static final List<String> CUSTOMERS =
             List.of("ada", "blaise", "charles", "edsger", "emmy", "grace", "kurt", "sofya");
     private static final int LINES = 10;

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +36,12 @@ public final class Dev implements Callable<Integer> {
     @Option(names = "--no-load", description = "Start no tasks and no stream.")
     private boolean noLoad;
 
+    @Option(
+            names = "--unit",
+            paramLabel = "[NAME=]FILES",
+            description = "Jars, folders of classes or a module to deploy, and again when they change.")
+    private List<String> units = List.of();
+
     private Dev() {}
 
     /// Runs the cluster.
@@ -52,8 +61,14 @@ public final class Dev implements Callable<Integer> {
             return fail(
                     "--port must be from 0 to " + PORT_MAX + ", was " + port.orElseThrow(), CommandLine.ExitCode.USAGE);
         }
+        List<DevUnits.Watched> watched;
         try {
-            run();
+            watched = units.stream().map(DevUnits.Watched::new).toList();
+        } catch (IllegalArgumentException e) {
+            return fail("--unit: " + e.getMessage(), CommandLine.ExitCode.USAGE);
+        }
+        try {
+            run(watched);
             return CommandLine.ExitCode.OK;
         } catch (IOException | UncheckedIOException e) {
             return fail(String.valueOf(e.getMessage()), CommandLine.ExitCode.SOFTWARE);
@@ -65,7 +80,7 @@ public final class Dev implements Callable<Integer> {
         return code;
     }
 
-    private void run() throws IOException, InterruptedException {
+    private void run(List<DevUnits.Watched> watched) throws IOException, InterruptedException {
         System.out.println("Starting " + Finding.text(nodes, "worker") + " ...");
         DevCluster cluster = DevCluster.start(nodes);
         ClusterRuntime runtime = ClusterRuntime.builder()
@@ -81,6 +96,13 @@ public final class Dev implements Callable<Integer> {
         System.out.printf("%n  %s#token=%s%n%n", console.address(), token);
         System.out.println(
                 "Open this address. The screen 'Dev cluster' has a button that kills a node. Ctrl-C ends everything.");
+        Path key = Files.createDirectories(cluster.folder()).resolve("deploy.key");
+        cluster.key().write(key);
+        System.out.println("Commands reach it with --cluster " + DevCluster.NAME + " --peer " + cluster.endpoints()[0]
+                + ", and deploy with --deploy-key " + key);
+        if (!watched.isEmpty()) {
+            Thread.startVirtualThread(new DevUnits(runtime, cluster.key(), watched)::watch);
+        }
         if (noLoad) {
             new CountDownLatch(1).await();
         } else {

@@ -4,6 +4,7 @@ import dev.hypha.console.spi.ApiException;
 import dev.hypha.samples.workers.Folders;
 import dev.hypha.samples.workers.WorkerProcess;
 import dev.hypha.samples.workers.Workers;
+import dev.hypha.units.DeployKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,8 @@ final class DevCluster {
     /// Created by the workers.
     private final Path folder = Path.of(System.getProperty("java.io.tmpdir"), "hypha-dev-" + UUID.randomUUID());
 
+    private final DeployKey key = DeployKey.generate();
+
     private DevCluster() {}
 
     /// Starts the workers, and does not wait for them.
@@ -25,7 +28,7 @@ final class DevCluster {
         DevCluster cluster = new DevCluster();
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::end));
         for (int i = 0; i < nodes; i++) {
-            cluster.workers.add(cluster.folder.toString());
+            cluster.workers.add(cluster.key.publicKey(), cluster.folder.toString());
         }
         return cluster;
     }
@@ -36,6 +39,11 @@ final class DevCluster {
 
     List<WorkerProcess> processes() {
         return workers.processes();
+    }
+
+    /// The key that the workers trust.
+    DeployKey key() {
+        return key;
     }
 
     Path folder() {
@@ -52,7 +60,7 @@ final class DevCluster {
     /// Starts a worker again at its former address, unless it runs.
     synchronized void restart(String name) throws IOException, InterruptedException {
         if (!named(name).isAlive()) {
-            workers.replace(named(name), folder.toString());
+            workers.replace(named(name), key.publicKey(), folder.toString());
         }
     }
 

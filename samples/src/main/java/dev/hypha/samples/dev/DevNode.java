@@ -21,7 +21,7 @@ final class DevNode {
 
     /// Runs the worker.
     ///
-    /// @param arguments the options of `hypha node`, then the temporary folder
+    /// @param arguments the options of `hypha node`, then the public key for units, and the temporary folder
     public static void main(String[] arguments) {
         List<String> options = new ArrayList<>(List.of(arguments));
         Path folder = Path.of(options.removeLast());
@@ -29,6 +29,11 @@ final class DevNode {
         Map<String, String> settings =
                 new HashMap<>(Map.of("HYPHA_COORDINATION_ALGORITHM", "single", "HYPHA_COORDINATION_MEMBERS", FIRST));
         settings.put("HYPHA_DURABLE_PATH", folder.resolve("durable.db").toString());
+        settings.put("HYPHA_UNITS_TRUSTED_KEYS", options.removeLast());
+        settings.put(
+                "HYPHA_UNITS_FOLDER",
+                folder.resolve("units-" + options.get(options.indexOf("--name") + 1))
+                        .toString());
         if (options.contains(FIRST)) {
             settings.putAll(Map.of(
                     "HYPHA_CHECKPOINT_STORE",

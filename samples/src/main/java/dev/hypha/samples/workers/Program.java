@@ -41,9 +41,23 @@ public record Program(String main, String classPath) {
         command.addAll(cacheOptions());
         command.addAll(collectorOptions());
         command.addAll(inheritedOptions());
-        command.addAll(List.of("-cp", classPath, main));
+        command.addAll(List.of("-cp", classPath));
+        command.addAll(isolation());
+        command.add(main);
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /// Lets the process treat the jars of `--class-path` and `functions` as this one does.
+    private static List<String> isolation() {
+        List<String> options = Stream.of("hypha.class-path.given", "hypha.class-path.after")
+                .filter(name -> System.getProperty(name) != null)
+                .map(name -> "-D" + name + "=" + System.getProperty(name))
+                .toList();
+        return options.isEmpty()
+                ? options
+                : Stream.concat(options.stream(), Stream.of("dev.hypha.cli.ClassPathCheck"))
+                        .toList();
     }
 
     /// The options of a system property, one in each line, which processes hand on to those that they start.

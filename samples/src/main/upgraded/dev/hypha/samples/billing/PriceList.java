@@ -1,5 +1,6 @@
 package dev.hypha.samples.billing;
 
+import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -10,9 +11,8 @@ import java.util.TreeMap;
 
 /// The prices of products, now with a discount.
 ///
-/// @param prices the prices, by product
 /// @param lookUp the time that it takes to find a price, as in a database
-public record PriceList(Map<String, BigDecimal> prices, Duration lookUp) {
+public record PriceList(Duration lookUp) {
     /// The discount on a bill.
     public enum Discount {
         NONE,
@@ -21,16 +21,16 @@ public record PriceList(Map<String, BigDecimal> prices, Duration lookUp) {
 
     /// Unchanged: callers with the previous version still call this function.
     @DistributedFunction(idempotent = true)
-    List<Bill> bill(String orders) throws InterruptedException {
-        return bill(orders, Discount.NONE);
+    List<Bill> bill(Shared<Map<String, BigDecimal>> prices, String orders) throws InterruptedException {
+        return bill(prices, orders, Discount.NONE);
     }
 
     /// A new parameter makes this a new function, in addition to the previous one.
     @DistributedFunction(idempotent = true)
-    List<Bill> bill(String orders, Discount discount) throws InterruptedException {
+    List<Bill> bill(Shared<Map<String, BigDecimal>> prices, String orders, Discount discount) throws InterruptedException {
         Map<String, Bill> bills = new TreeMap<>();
         for (Order order : Order.parse(orders)) {
-            BigDecimal amount = price(order.product(), discount).multiply(BigDecimal.valueOf(order.pieces()));
+            BigDecimal amount = price(prices.get(), order.product(), discount).multiply(BigDecimal.valueOf(order.pieces()));
             bills.merge(
                     order.customer(),
                     new Bill(order.customer(), amount, order.pieces()),
@@ -40,7 +40,7 @@ public record PriceList(Map<String, BigDecimal> prices, Duration lookUp) {
         return new ArrayList<>(bills.values());
     }
 
-    private BigDecimal price(String product, Discount discount) throws InterruptedException {
+    private BigDecimal price(Map<String, BigDecimal> prices, String product, Discount discount) throws InterruptedException {
         Thread.sleep(lookUp);
         BigDecimal price = prices.get(product);
         if (price == null) {

@@ -1,6 +1,11 @@
 package dev.hypha.samples.billing;
 
+import dev.hypha.samples.billing.OrderFiles;
 import dev.hypha.DistributedRuntime;
+import dev.hypha.blobs.Share;
+import dev.hypha.blobs.Sharing;
+import java.util.Map;
+import java.math.BigDecimal;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.samples.billing.PriceList.Discount;
 import dev.hypha.samples.workers.QuietLog;
@@ -21,8 +26,9 @@ public final class StaffBill {
                 .cluster(BillingSample.CLUSTER)
                 .client()
                 .peers(peers)
-                .start()) {
-            for (Bill bill : cluster.spawn(PriceListCalls.bill("ada;tea;10", Discount.STAFF))
+                .start();
+ Share<Map<String, BigDecimal>> prices = Sharing.of(cluster).put(OrderFiles.PRICES)) {
+            for (Bill bill : cluster.spawn(PriceListCalls.bill(prices.ref(), "ada;tea;10", Discount.STAFF))
                     .join()) {
                 System.out.printf(
                         "%s owes %.2f for %d pieces, with a discount%n", bill.customer(), bill.amount(), bill.pieces());

@@ -61,11 +61,11 @@ class BillingTest {
 
     /// What the customers owe, worked out without workers.
     private List<String> expected() throws IOException, InterruptedException {
-        PriceList prices = new PriceList(PriceListSetup.PRICES, Duration.ZERO);
+        PriceList prices = new PriceList(Duration.ZERO);
         Map<String, BigDecimal> amounts = new TreeMap<>();
         for (Path file : OrderFiles.in(folder)) {
             try {
-                prices.bill(Files.readString(file))
+                prices.billAt(OrderFiles.PRICES, Files.readString(file))
                         .forEach(bill -> amounts.merge(bill.customer(), bill.amount(), BigDecimal::add));
             } catch (IllegalArgumentException e) {
                 // it has no bills

@@ -10,6 +10,8 @@ import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.blobs.Share;
+import dev.hypha.blobs.Sharing;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.coordination.Coordination;
@@ -17,6 +19,9 @@ import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.system.SampleJvms;
+import dev.hypha.units.DeployKey;
+import dev.hypha.units.Deployment;
+import dev.hypha.units.Units;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,6 +122,21 @@ class BrowserTest {
                             + "}}");
         }
         run("durable");
+    }
+
+    @Test
+    @Order(3)
+    void aModuleIsFoundAndCalledAndASharedValueIsListed() throws Exception {
+        DeployKey key = DeployKey.read(Path.of(dev.jvm()
+                .await("--deploy-key ")
+                .replaceFirst(".*--deploy-key ", "")
+                .strip()));
+        Units units = Units.of(client);
+        units.deploy(Deployment.of("words:1", DevProcess.MODULES.resolve("words-wat.wasm")), key);
+        units.activate("words:1", key);
+        try (Share<String> _ = Sharing.of(client).put("to be")) {
+            run("units");
+        }
     }
 
     @Test

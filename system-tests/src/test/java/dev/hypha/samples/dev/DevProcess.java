@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 ///
 /// @param address as it was printed, with the token
 record DevProcess(ChildJvm jvm, URI address) implements AutoCloseable {
+    static final Path MODULES = Path.of("../samples/src/main/resources/dev/hypha/samples/wasm");
+
     /// @param temporary its folder for temporary files
     static DevProcess start(Path temporary, String... options) throws IOException {
         List<String> command = Program.of(Dev.class).command(options);

@@ -33,10 +33,12 @@ class RestTest {
 
     private static DevProcess dev;
     private static Curl curl;
+    private static Path module;
 
     @BeforeAll
     static void start(@TempDir Path temporary) throws Exception {
-        dev = DevProcess.start(temporary, "--no-load", "--nodes", "2");
+        module = Files.copy(DevProcess.MODULES.resolve("words-wat.wasm"), temporary.resolve("words.wasm"));
+        dev = DevProcess.start(temporary, "--no-load", "--nodes", "2", "--unit", module.toString());
         curl = new Curl(dev.address());
     }
 
@@ -93,6 +95,7 @@ class RestTest {
         registers();
         plans();
         durableCalls();
+        units();
         forcedRelease();
         nodes();
 
@@ -147,6 +150,20 @@ class RestTest {
                 curl.post("/registers/shop/delete-prefix", "--json", "{\"prefix\": \"stock/\"}")
                         .get("registers")
                         .asInt());
+    }
+
+    private static void units() throws Exception {
+        dev.jvm().await("words:1 is active");
+        String count = "{\"module\": \"words\", \"export\": \"count\", \"input\": \"to be or\"}";
+        assertEquals("3", curl.post("/wasm", "--json", count).get("output").asText());
+        assertTrue(curl.post("/wasm", "--json", count.replace("count", "add"))
+                .get("failure")
+                .asText()
+                .contains("HYP-UNIT-002"));
+        Files.write(module, Files.readAllBytes(DevProcess.MODULES.resolve("words-c.wasm")));
+        dev.jvm().await("words:2 is active");
+        curl.await("/units", it -> it.findValuesAsText("version").equals(List.of("words:2")));
+        assertTrue(curl.get("/values").get("copies").isEmpty());
     }
 
     private static void forcedRelease() throws Exception {

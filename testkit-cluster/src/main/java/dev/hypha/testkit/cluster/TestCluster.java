@@ -8,14 +8,21 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -36,6 +43,7 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
     /// The name of the client.
     public static final String CLIENT = "client";
 
+    private static final Duration NOTICE = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     static {
@@ -112,6 +120,24 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
     void addToNodes(Consumer<ClusterRuntime> addition) {
         additions.add(addition);
         runtimes.values().forEach(addition);
+    }
+
+    /// Makes all workers trust a new key for units of code, also after restarts. It needs `dev.hypha:units`.
+    ///
+    /// @return the key for `DeployKey.of`
+    public PrivateKey trustNewKey() {
+        KeyPair key;
+        try {
+            key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("the JDK has no Ed25519", e);
+        }
+        addToNodes(node -> {
+            @SuppressWarnings("unchecked") // this module cannot depend on the library, whose tests depend on it
+            Consumer<String> units = NodeBridge.of(node).service("units", Consumer.class);
+            units.accept(Base64.getEncoder().encodeToString(key.getPublic().getEncoded()));
+        });
+        return key.getPrivate();
     }
 
     /// Waits until every living node sees every living worker as active.
@@ -257,6 +283,12 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
             kill(name);
         } else if (!workers.contains(name)) {
             throw new IllegalArgumentException("there is no worker '" + name + "', only " + workers);
+        }
+        // Otherwise awaitConnected could take the former node for the new one. Nodes that are cut off notice nothing.
+        long until = System.nanoTime() + NOTICE.toNanos();
+        while (System.nanoTime() - until < 0
+                && runtimes.values().stream().anyMatch(each -> sees(each, name, NodeInfo.State.ACTIVE))) {
+            LockSupport.parkNanos(1_000_000);
         }
         startNode(name);
     }

@@ -103,7 +103,7 @@ public final class HazelcastCalls implements CallSystem.Peer {
                 .orElseThrow();
     }
 
-    private static Config config(int port, int seed) {
+    static Config config(int port, int seed) {
         Config config = new Config()
                 .setClusterName("bench-" + seed)
                 .setProperty("hazelcast.logging.type", "none")

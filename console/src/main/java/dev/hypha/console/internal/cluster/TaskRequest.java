@@ -35,7 +35,8 @@ record TaskRequest(
         Optional<String> selector,
         Optional<String> node,
         Optional<List<String>> tolerations,
-        Optional<Map<String, Long>> resources) {
+        Optional<Map<String, Long>> resources,
+        Optional<String> unit) {
     /// The functions of applications that have a name or an id.
     static List<FunctionDescriptor<?, ?>> functions(Collection<FunctionDescriptor<?, ?>> known, String nameOrId) {
         return known.stream()
@@ -72,6 +73,7 @@ record TaskRequest(
             call = call.on(placement()).priority(priority.orElse(0));
             call = attempts.isPresent() ? call.retrying(RetryPolicy.upTo(attempts.get())) : call;
             call = timeoutSeconds.map(call::within).orElse(call);
+            call = unit.map(call::in).orElse(call);
             return name.map(call::named).orElse(call);
         } catch (IllegalArgumentException e) {
             throw ApiException.Kind.INVALID.because(String.valueOf(e.getMessage()));

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 
 /// The addresses of some brokers, and the properties of their clients. It opens nothing. Immutable.
 ///
@@ -117,10 +118,25 @@ public final class KafkaCluster {
         all.put("enable.metrics.push", "false");
         properties.forEach((name, value) -> all.put(name, value.get()));
         all.keySet().retainAll(known);
+        Thread thread = Thread.currentThread();
+        @Nullable ClassLoader context = thread.getContextClassLoader();
         try {
+            if (hasOtherKafka(context)) { // the client finds its plug-ins by this loader
+                thread.setContextClassLoader(KafkaException.class.getClassLoader());
+            }
             return create.apply(all);
         } catch (KafkaException e) {
             throw KafkaFailures.ofCreation(this, e);
+        } finally {
+            thread.setContextClassLoader(context);
+        }
+    }
+
+    private static boolean hasOtherKafka(@Nullable ClassLoader loader) {
+        try {
+            return Class.forName(KafkaException.class.getName(), false, loader) != KafkaException.class;
+        } catch (ClassNotFoundException e) {
+            return true;
         }
     }
 

@@ -9,13 +9,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /// Computes a SHA-256, in hexadecimal. For one thread at a time.
-final class Digest {
+public final class Digest {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final MessageDigest sha;
     private long bytes;
 
-    Digest() {
+    public Digest() {
         try {
             sha = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -23,27 +23,27 @@ final class Digest {
         }
     }
 
-    static String of(ByteBuffer content) {
+    public static String of(ByteBuffer content) {
         return new Digest().add(content).text();
     }
 
-    static String of(Path file) throws IOException {
+    public static String of(Path file) throws IOException {
         return new Digest().addRest(file).text();
     }
 
     /// The number of bytes that were added.
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
-    Digest add(ByteBuffer more) {
+    public Digest add(ByteBuffer more) {
         bytes += more.remaining();
         sha.update(more.duplicate());
         return this;
     }
 
     /// Adds what a file has beyond the number of bytes that were added before.
-    Digest addRest(Path file) throws IOException {
+    public Digest addRest(Path file) throws IOException {
         try (FileChannel in = FileChannel.open(file)) {
             ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(in.size() - bytes, 1, BUFFER_BYTES));
             while (in.read(buffer.clear(), bytes) > 0) {
@@ -54,7 +54,7 @@ final class Digest {
     }
 
     /// Ends the computation.
-    String text() {
+    public String text() {
         return HexFormat.of().formatHex(sha.digest());
     }
 }

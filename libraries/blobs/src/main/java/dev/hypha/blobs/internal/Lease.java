@@ -1,8 +1,11 @@
 package dev.hypha.blobs.internal;
 
 import dev.hypha.NodeId;
+import dev.hypha.spi.ValueCodec;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// This node's copy of one share. Times are milliseconds of the clock of [Leases]. Thread safe.
@@ -22,12 +25,19 @@ final class Lease {
     /// When to make sure that the partner has it.
     volatile long checkAt;
 
-    /// What calls get. The collector takes it before the heap runs out, and the next call decodes it again.
-    volatile SoftReference<@Nullable Object> value = new SoftReference<>(null);
+    /// What calls get, by the codec of their unit. The collector takes it before the heap runs out, and the next call
+    /// decodes it again.
+    final Map<ValueCodec, SoftReference<Object>> values = new ConcurrentHashMap<>();
 
     Lease(ValueKey key, String owner) {
         this.key = key;
         this.owner = owner;
+    }
+
+    @Nullable
+    Object value(ValueCodec codec) {
+        @Nullable SoftReference<Object> value = values.get(codec);
+        return value == null ? null : value.get();
     }
 
     LeaseInfo info(long now) {

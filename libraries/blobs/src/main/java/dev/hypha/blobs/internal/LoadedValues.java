@@ -4,6 +4,7 @@ import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -31,7 +33,8 @@ public final class LoadedValues {
     private final Leases leases;
     private final Fetcher fetcher;
     private final Copies copies;
-    private final Map<String, CompletableFuture<Object>> loading = new ConcurrentHashMap<>();
+    private final Set<ValueCodec> codecs = ConcurrentHashMap.newKeySet();
+    private final Map<Map.Entry<String, ValueCodec>, CompletableFuture<Object>> loading = new ConcurrentHashMap<>();
     private final LongAdder loads = new LongAdder();
 
     LoadedValues(CallHost calls, BlobFiles files, Leases leases, Fetcher fetcher, Copies copies) {
@@ -49,11 +52,12 @@ public final class LoadedValues {
     /// Returns a value, and waits for it if this node has not loaded it.
     @SuppressWarnings("unchecked") // the share was made of a T
     public <T> T get(Shared<T> shared) throws InterruptedException {
-        @Nullable Object value = loaded(shared.key());
-        return (T) (value != null ? value : await(ValueKey.parse(shared.key())));
+        ValueCodec codec = calls.values();
+        @Nullable Object value = loaded(shared.key(), codec);
+        return (T) (value != null ? value : await(ValueKey.parse(shared.key()), codec));
     }
 
-    private @Nullable Object loaded(String key) {
+    private @Nullable Object loaded(String key, ValueCodec codec) {
         @Nullable Lease lease = leases.find(key);
         if (lease == null) {
             return null;
@@ -62,13 +66,20 @@ public final class LoadedValues {
         if (now - lease.usedAt > USE_MILLIS) {
             lease.usedAt = now;
         }
-        return lease.value.get();
+        return lease.value(codec);
     }
 
-    private Object await(ValueKey key) throws InterruptedException {
+    private Object await(ValueKey key, ValueCodec codec) throws InterruptedException {
+        if (codecs.add(codec)) {
+            calls.whenUnloaded(() -> {
+                codecs.remove(codec);
+                leases.all().forEach(lease -> lease.values.remove(codec));
+            });
+        }
         Runnable takeSlotBack = calls.lendSlot();
         try {
-            return loading.computeIfAbsent(key.text(), _ -> start(key)).get();
+            return loading.computeIfAbsent(Map.entry(key.text(), codec), _ -> start(key, codec))
+                    .get();
         } catch (ExecutionException e) {
             // A new exception, so that its stack shows the function.
             Throwable cause = Objects.requireNonNull(e.getCause());
@@ -83,28 +94,28 @@ public final class LoadedValues {
         }
     }
 
-    private CompletableFuture<Object> start(ValueKey key) {
+    private CompletableFuture<Object> start(ValueKey key, ValueCodec codec) {
         CompletableFuture<Object> result = new CompletableFuture<>();
         Thread.ofVirtual().name("hypha-blobs-load").start(() -> {
             try {
-                Object value = load(key);
-                loading.remove(key.text());
+                Object value = load(key, codec);
+                loading.remove(Map.entry(key.text(), codec));
                 result.complete(value);
             } catch (Throwable e) {
-                loading.remove(key.text());
+                loading.remove(Map.entry(key.text(), codec));
                 result.completeExceptionally(e);
             }
         });
         return result;
     }
 
-    private Object load(ValueKey key) throws InterruptedException {
+    private Object load(ValueKey key, ValueCodec codec) throws InterruptedException {
         @Nullable Lease stored = leases.find(key.text());
         if (stored != null) {
-            @Nullable Object value = stored.value.get();
+            @Nullable Object value = stored.value(codec);
             try {
                 if (value != null || copies.isWhole(stored)) {
-                    return value != null ? value : read(stored);
+                    return value != null ? value : read(stored, codec);
                 }
             } catch (IOException e) {
                 // It was dropped or deleted just now.
@@ -116,17 +127,18 @@ public final class LoadedValues {
             copies.inherit(stored, fetched);
         }
         try {
-            return read(fetched);
+            return read(fetched, codec);
         } catch (IOException e) {
             throw new SharedValueException("HYP-SHARE-001 " + key + " was removed as soon as it had arrived ("
                     + FileTrouble.of(e) + "); keep its share open, or raise blobs.disk-bytes");
         }
     }
 
-    private Object read(Lease lease) throws IOException {
+    private Object read(Lease lease, ValueCodec codec) throws IOException {
         Path file = files.path(lease.key.digest());
-        Object value = lease.key.isFile() ? map(file) : decode(file);
-        lease.value = new SoftReference<>(value);
+        Object value = lease.key.isFile() ? map(file) : decode(file, codec);
+        lease.values.put(codec, new SoftReference<>(value));
+        lease.values.keySet().retainAll(codecs); // its unit may have gone meanwhile
         loads.increment();
         return value;
     }
@@ -138,8 +150,8 @@ public final class LoadedValues {
         }
     }
 
-    private Object decode(Path file) throws IOException {
-        WireReader in = new WireReader(calls.values(), ByteBuffer.wrap(Files.readAllBytes(file)));
+    private static Object decode(Path file, ValueCodec codec) throws IOException {
+        WireReader in = new WireReader(codec, ByteBuffer.wrap(Files.readAllBytes(file)));
         @Nullable Object value = in.readValue();
         in.expectEnd();
         return Objects.requireNonNull(Unmodifiable.of(value));

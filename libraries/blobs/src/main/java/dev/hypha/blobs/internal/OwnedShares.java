@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 /// Creates the shares of this node, and renews them while they are open. Thread safe.
@@ -30,7 +31,7 @@ public final class OwnedShares {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Workers workers;
-    private final ValueCodec values;
+    private final Supplier<ValueCodec> values;
     private final Leases leases;
     private final Duration grace;
     private final Set<Claim> open = ConcurrentHashMap.newKeySet();
@@ -38,7 +39,7 @@ public final class OwnedShares {
     /// Keeps a renewal from arriving after the time that `keepFor` has set.
     private final Lock renewing = new ReentrantLock();
 
-    OwnedShares(Workers workers, ValueCodec values, Leases leases, Duration grace) {
+    OwnedShares(Workers workers, Supplier<ValueCodec> values, Leases leases, Duration grace) {
         this.workers = workers;
         this.values = values;
         this.leases = leases;
@@ -55,7 +56,7 @@ public final class OwnedShares {
 
     /// Shares a value.
     public OpenShare put(Object value) throws InterruptedException {
-        WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
+        WireWriter out = new WireWriter(values.get(), ByteBuffer.allocate(FIRST_BYTES));
         out.writeValue(value);
         ByteBuffer content = out.buffer().flip();
         try {

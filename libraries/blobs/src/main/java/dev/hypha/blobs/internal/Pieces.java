@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /// The bytes of a blob, in the pieces in which they travel.
 @FunctionalInterface
-interface Pieces {
+public interface Pieces {
     int BYTES = 1 << 20;
 
     /// How many pieces are on their way at once.

@@ -16,23 +16,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Calls the [BlobFunctions] of workers, with the rights of this node. Thread safe.
+/// Calls a library's functions on workers, with the rights of this node. Thread safe.
 public final class Workers {
     /// For a call that moves no bytes.
     static final Duration QUESTION = Duration.ofSeconds(10);
 
     private final NodeBridge node;
 
-    Workers(NodeBridge node) {
+    public Workers(NodeBridge node) {
         this.node = node;
     }
 
-    NodeId self() {
+    public NodeId self() {
         return node.runtime().self().id();
     }
 
     /// The workers that take calls, perhaps including this node.
-    List<NodeId> active() {
+    public List<NodeId> active() {
         return in(NodeInfo.State.ACTIVE);
     }
 
@@ -61,7 +61,7 @@ public final class Workers {
     }
 
     /// Starts one attempt, which fails at once if the worker is gone.
-    <R> JoinHandle<R> ask(NodeId worker, Call<R> call) {
+    public <R> JoinHandle<R> ask(NodeId worker, Call<R> call) {
         return node.spawnOwn(call.retrying(RetryPolicy.NEVER)
                 .on(Placement.onNode(worker).tolerating(Toleration.everything()).orReject()));
     }

@@ -15,6 +15,7 @@ import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.store.Waits;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.UnitNames;
 
 /// Carries out requests on a node that has the store. It checks all input, which may come from a client, asks the
 /// policy, and wakes the workers.
@@ -37,6 +38,9 @@ record Desk(DurableService service, DurableStore store, Rights rights) {
         CallKind kind = call.kind();
         if (!Names.isStorable(kind.function() + kind.placement() + call.options())) {
             throw Errors.badValue("the function's name or the options of the call have control characters");
+        }
+        if (!kind.unit().isEmpty() && !UnitNames.isValid(kind.unit())) {
+            throw Errors.badValue("the call names no valid unit");
         }
         rights.require(Permission.CALL, kind.function());
         // Everything else goes by the name, so it must be that of the function which would run.

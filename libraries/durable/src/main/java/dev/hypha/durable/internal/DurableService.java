@@ -125,6 +125,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         Worker started = new Worker(new WorkerContext(
                 self.id(),
                 host(),
+                node.units(),
                 store.get()::get,
                 this,
                 concurrency,
@@ -157,6 +158,11 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
             throw Errors.noStore("a client does not offer");
         }
         return new Desk(this, ownStore(), rightsOf(askers));
+    }
+
+    /// Returns 0 on a node without a store.
+    long countIn(String unit) {
+        return store.isEmpty() ? 0 : ownStore().queries().countIn(unit);
     }
 
     DurableStore ownStore() {
@@ -243,6 +249,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     private void wake(byte[] message, CallKind kind) {
         wakeOwn(message);
         if (!kind.placement().isEmpty()
+                || !kind.unit().isEmpty()
                 || worker.filter(it -> it.hasRoomFor(kind.functionId())).isEmpty()) {
             wakeOthers(message);
         }

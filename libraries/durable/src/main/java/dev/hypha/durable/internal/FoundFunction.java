@@ -8,6 +8,7 @@ import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionTraits;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.lang.invoke.MethodType;
@@ -23,22 +24,24 @@ final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
 
     private final Optional<FunctionDescriptor<?, ?>> known;
     private final Class<R> type;
+    private final ValueCodec values;
 
     @SuppressWarnings("unchecked") // the class of a primitive type is typed by its box
-    private FoundFunction(CallKind kind, Optional<FunctionDescriptor<?, ?>> known, Class<R> type) {
+    private FoundFunction(CallKind kind, Optional<FunctionDescriptor<?, ?>> known, Class<R> type, ValueCodec values) {
         super(
                 kind.functionId(),
                 kind.function(),
                 known.map(FunctionDescriptor::signature).orElse(""),
                 known.map(FunctionDescriptor::traits).orElse(UNKNOWN));
         this.known = known;
+        this.values = values;
         this.type = (Class<R>) MethodType.methodType(type).wrap().returnType();
     }
 
     /// The call with its stored options and arguments, as far as they can be read.
     static <R> Call<R> callOf(EncodedCall stored, Class<R> type, CallHost host) {
         Optional<FunctionDescriptor<?, ?>> known = host.function(stored.kind().functionId());
-        FoundFunction<R> function = new FoundFunction<>(stored.kind(), known, type);
+        FoundFunction<R> function = new FoundFunction<>(stored.kind(), known, type, host.values());
         try {
             return stored.read(function, host.values());
         } catch (DurableException e) {
@@ -74,7 +77,7 @@ final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
 
     @Override
     public @Nullable R readResult(WireReader in) {
-        @Nullable Object result = real().readResult(in);
+        @Nullable Object result = real().readResult(new WireReader(values, in.buffer()));
         if (result != null && !type.isInstance(result)) {
             throw Errors.badValue(
                     "the result of " + name() + " is a " + result.getClass().getName() + ", but Durable.find was given "

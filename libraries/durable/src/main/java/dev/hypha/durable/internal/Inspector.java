@@ -203,7 +203,8 @@ final class Inspector {
             return "no worker uses this store at present";
         }
         Set<String> able = workers().stream()
-                .filter(each -> each.functions().contains(row.kind().functionId()))
+                .filter(each -> !row.kind().unit().isEmpty()
+                        || each.functions().contains(row.kind().functionId()))
                 .map(Queries.Worker::node)
                 .collect(Collectors.toSet());
         if (able.isEmpty()) {
@@ -215,7 +216,11 @@ final class Inspector {
                 .orElse(
                         row.place().equals("alone")
                                 ? "two workers have crashed while they ran it, so it waits until one can run it alone"
-                                : "it waits for a free slot");
+                                : "it waits for a free slot"
+                                        + (row.kind().unit().isEmpty()
+                                                ? ""
+                                                : " on a worker that has this function in "
+                                                        + row.kind().unit()));
     }
 
     private Optional<String> whyUnplaced(CallRow row, Set<String> able) {

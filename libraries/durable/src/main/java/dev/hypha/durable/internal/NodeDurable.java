@@ -24,6 +24,7 @@ import dev.hypha.durable.internal.store.Waits;
 import dev.hypha.durable.internal.worker.Run;
 import dev.hypha.durable.internal.worker.Steps;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.UnitNames;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ final class NodeDurable implements Durable {
         CallHost host = service.host();
         return new NewCall(
                 id,
-                EncodedCall.of(call, ancestorLanes, host.values()),
+                EncodedCall.of(call, ancestorLanes, host),
                 Timing.of(start),
                 NewCall.laneOf(start),
                 new Origin(service.nodeId().name(), List.of(), host.currentTrace()));
@@ -126,7 +127,7 @@ final class NodeDurable implements Durable {
             Consumer<Outcome.Failed<R>> onFailure) {
         Optional<EncodedCall> other = stored.earlier()
                 .filter(earlier ->
-                        !earlier.isSameAs(added.call(), call, service.host().values()));
+                        !earlier.isSameAs(added.call(), call, service.host().valuesOf(call.function())));
         if (other.isPresent()) {
             CallKind first = other.get().kind();
             throw new DurableException(
@@ -159,7 +160,7 @@ final class NodeDurable implements Durable {
 
     @Override
     public void schedule(String name, Cron cron, Call<?> call) {
-        EncodedCall encoded = EncodedCall.of(call, List.of(), service.host().values());
+        EncodedCall encoded = EncodedCall.of(call, List.of(), service.host());
         var _ = requester().ask(new Request.DefineSchedule(name, cron, encoded), Boolean.class);
     }
 
@@ -186,8 +187,9 @@ final class NodeDurable implements Durable {
 
     @Override
     public <R> Submitted<R> step(String name, Call<R> call, Start start) throws InterruptedException {
-        Steps steps = run("step").steps();
-        NewCall added = newCall(steps.idOf(name), call, start, steps.lanes())
+        Run parent = run("step");
+        Steps steps = parent.steps();
+        NewCall added = newCall(steps.idOf(name), pinnedLike(parent, call), start, steps.lanes())
                 .onBehalfOf(TaskContext.current().callerIdentities());
         Submissions.Stored stored = steps.submit(name, added);
         if (stored.earlier().isEmpty()) {
@@ -220,5 +222,12 @@ final class NodeDurable implements Durable {
     @Override
     public long token() {
         return run("token").claim().run().token();
+    }
+
+    /// Gives a step of the same unit the version to which its parent is pinned.
+    private <R> Call<R> pinnedLike(Run parent, Call<R> step) {
+        String pinned = parent.claim().call().kind().unit();
+        Optional<String> unit = step.unit().or(() -> service.host().unitOf(step.function()));
+        return unit.equals(Optional.of(UnitNames.nameOf(pinned))) ? step.in(pinned) : step;
     }
 }

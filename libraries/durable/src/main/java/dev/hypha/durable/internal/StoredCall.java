@@ -93,7 +93,7 @@ final class StoredCall<R> implements Submitted<R> {
         CheckedBytes result =
                 ending.result().orElseThrow(() -> Errors.damaged("the outcome of '" + id + "' is missing"));
         return new Outcome.Success<>(Results.read(
-                call.function(), id, result, requester.service().host().values()));
+                call.function(), id, result, requester.service().host().valuesOf(call.function())));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hypha.rollout.internal;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.Catalogues;
+import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.rollout.spi.ConfigurationStore;
 import dev.hypha.rollout.spi.HealthCheck;
 import dev.hypha.rollout.spi.RolloutExtension;
@@ -24,6 +25,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
     private final Map<String, Function<Options, HealthCheck>> checks = new TreeMap<>();
     private final Map<String, Function<Options, List<Stage>>> factories = new TreeMap<>();
     private final Map<String, ConfigurationStore> stores = new TreeMap<>();
+    private final UnitSteps units;
     private final Http http = new Http();
 
     /// Registers the built-in parts.
@@ -33,6 +35,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
         Collection<FunctionDescriptor<?, ?>> functions = runtime instanceof ClusterRuntime cluster
                 ? cluster.functions()
                 : Catalogues.found().functions();
+        units = new UnitSteps(runtime);
         step("set-configuration", options -> SetConfiguration.of(options, stores, allowed));
         step("call", options -> new CallFunction(options, runtime, functions, allowed));
         step("replace-nodes", options -> new ReplaceNodes(options, runtime, allowed));
@@ -69,7 +72,16 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
     }
 
     public Step createStep(String type, Options options) {
-        return create(steps, type, options).orElse(_ -> {});
+        Map<String, Function<Options, Step>> known = UnitPart.parse(type)
+                .filter(_ -> !steps.containsKey(type))
+                .map(part -> Map.<String, Function<Options, Step>>of(type, given -> units.create(part, given)))
+                .orElse(steps);
+        return create(known, type, options).orElse(_ -> {});
+    }
+
+    /// Gives the steps of units the versions that are active now.
+    public List<Stage> pinned(List<Stage> stages) {
+        return units.pin(stages);
     }
 
     public List<Stage> createStages(Options options) {

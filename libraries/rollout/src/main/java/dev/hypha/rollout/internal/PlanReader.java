@@ -125,7 +125,7 @@ public final class PlanReader {
                 root.number("max-concurrency", 1, CONCURRENCY_MAX, 1),
                 root.texts("locks"),
                 settings,
-                stages(root),
+                registry.pinned(stages(root)),
                 0);
         List<TaskRecord.Assignment> tasks = new ArrayList<>();
         List<TaskRecord.Assignment> tenants = tenants(root, id);

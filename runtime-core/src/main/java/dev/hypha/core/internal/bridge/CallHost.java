@@ -13,11 +13,20 @@ import java.util.Optional;
 
 /// Runs calls on one node for a library that stores them, and decides itself what follows a failure. Thread safe.
 public interface CallHost {
-    /// The codec of arguments and results.
+    /// The codec of the code that runs on this thread: that of its unit, or of the class path.
     ValueCodec values();
 
-    /// Finds a function in the node's catalogues.
+    /// The codec of a function's arguments and results.
+    ValueCodec valuesOf(FunctionDescriptor<?, ?> function);
+
+    /// Runs an action when the unit of the code on this thread is unloaded; never for the class path.
+    void whenUnloaded(Runnable action);
+
+    /// Finds a function in the catalogues of the code that runs on this thread.
     Optional<FunctionDescriptor<?, ?>> function(long id);
+
+    /// The name of the unit whose code has made a function's calls, without a version.
+    Optional<String> unitOf(FunctionDescriptor<?, ?> function);
 
     /// The functions that the node can run: those that are static, or have an object bound.
     List<FunctionDescriptor<?, ?>> runnable();

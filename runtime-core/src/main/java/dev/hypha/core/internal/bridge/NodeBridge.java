@@ -28,6 +28,9 @@ public interface NodeBridge {
     /// The runtime of the node, as its calls see it.
     DistributedRuntime runtime();
 
+    /// The name of its cluster.
+    String cluster();
+
     /// The checked values of the configured sections by key, such as `coordination.folder`.
     Map<String, String> settings();
 
@@ -72,6 +75,9 @@ public interface NodeBridge {
 
     /// Runs calls that a library has stored.
     CallHost calls();
+
+    /// The node's units of code.
+    UnitHost units();
 
     /// The nodes of the same local runtime, including this one. In a cluster, only this one.
     List<NodeBridge> group();

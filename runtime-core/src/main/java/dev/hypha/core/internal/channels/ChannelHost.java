@@ -3,7 +3,6 @@ package dev.hypha.core.internal.channels;
 import dev.hypha.ChannelAddress;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.frames.Callers;
-import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 public interface ChannelHost {
     /// The node's name.
     NodeId node();
-
-    ValueCodec values();
 
     /// How many bytes a sender may be ahead of its receiver.
     int windowBytes();

@@ -4,6 +4,7 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.ValueCodec;
 import org.jspecify.annotations.Nullable;
 
 /// The running call that has opened an end of a channel.
@@ -16,6 +17,9 @@ public interface ChannelOwner {
     TaskId id();
 
     FunctionDescriptor<?, ?> function();
+
+    /// The codec of the values in its channels.
+    ValueCodec values();
 
     /// The identities on whose behalf the call runs.
     Callers callers();

@@ -36,7 +36,7 @@ public final class ChannelReader extends ChannelWait implements ChannelReceiver,
         this.address = address;
         this.owner = owner;
         this.windowBytes = host.windowBytes();
-        this.values = new ChannelValues(address, host.values());
+        this.values = new ChannelValues(address, owner.values());
     }
 
     @Override
@@ -47,6 +47,10 @@ public final class ChannelReader extends ChannelWait implements ChannelReceiver,
     /// The function of the task that reads.
     public FunctionDescriptor<?, ?> function() {
         return owner.function();
+    }
+
+    public ChannelOwner owner() {
+        return owner;
     }
 
     /// Reserves the reader for a sender. Called with the lock of `Channels`.

@@ -61,7 +61,7 @@ public abstract class ChannelWriter implements ChannelSender, ChannelPeer, Chann
         checkOpen();
         @Nullable ChannelValueWriter encoder = values;
         if (encoder == null) {
-            encoder = new ChannelValueWriter(address, host.values());
+            encoder = new ChannelValueWriter(address, owner.values());
             values = encoder;
         }
         ByteBuffer encoded = encoder.encode(value);

@@ -87,8 +87,8 @@ public final class OutcomeFrame {
     ///
     /// @param callId the call
     /// @param failure the reason
-    /// @param waitsForMemory whether the call is rejected only until other large calls have ended
-    public record Refusal(long callId, Failure failure, boolean waitsForMemory) implements OutgoingFrame {
+    /// @param fitsLater whether the call is rejected only until other large calls have ended
+    public record Refusal(long callId, Failure failure, boolean fitsLater) implements OutgoingFrame {
         public Refusal(long callId, Failure failure) {
             this(callId, failure, false);
         }
@@ -96,7 +96,7 @@ public final class OutcomeFrame {
         @Override
         public void writeTo(FrameWriter out) {
             writeFailure(callId, failure, false, out);
-            if (waitsForMemory) {
+            if (fitsLater) {
                 out.writeBoolean(true);
             }
         }

@@ -23,7 +23,8 @@ public final class SpawnFrame {
     static final int TRACE = 1 << 2;
     static final int NAME = 1 << 3;
     static final int LOG_CONTEXT = 1 << 4;
-    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT;
+    static final int UNIT = 1 << 5;
+    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT | UNIT;
 
     /// The longest name of a call, in characters.
     public static final int NAME_LENGTH_MAX = 256;
@@ -55,6 +56,7 @@ public final class SpawnFrame {
                 | (priority != 0 ? PRIORITY : 0)
                 | (detached ? DETACHED : 0)
                 | (callers.isNone() && trace == null && name == null && log.isEmpty() ? 0 : DEMANDS)
+                | (call.unit().isEmpty() ? 0 : DEMANDS)
                 | (checkpoint != null ? CHECKPOINT : 0);
         if (options != CallOptions.DEFAULT) {
             flags |= (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
@@ -79,7 +81,7 @@ public final class SpawnFrame {
             out.writeString(options.idempotencyKey().orElse(""));
         }
         if ((flags & DEMANDS) != 0) {
-            writeMore(out, Demands.of(options.placement()), callers, trace, name, log);
+            writeMore(out, call, callers, trace, name, log);
         }
         if (checkpoint != null) {
             checkpoint.writeCounted(out);
@@ -88,16 +90,18 @@ public final class SpawnFrame {
 
     private static void writeMore(
             FrameWriter out,
-            Demands demands,
+            Call<?> call,
             Callers callers,
             @Nullable TraceContext trace,
             @Nullable String name,
             LogEntries log) {
+        Demands demands = Demands.of(call.placement());
         out.writeByte((byte) ((demands.rejecting() ? REJECTING : 0)
                 | (callers.isNone() ? 0 : CALLERS)
                 | (trace == null ? 0 : TRACE)
                 | (name == null ? 0 : NAME)
-                | (log.isEmpty() ? 0 : LOG_CONTEXT)));
+                | (log.isEmpty() ? 0 : LOG_CONTEXT)
+                | (call.unit().isEmpty() ? 0 : UNIT)));
         demands.write(out);
         if (!callers.isNone()) {
             CallersTable.write(callers, out);
@@ -110,6 +114,9 @@ public final class SpawnFrame {
         }
         if (!log.isEmpty()) {
             log.write(out);
+        }
+        if (call.unit().isPresent()) {
+            out.writeString(call.unit().get());
         }
     }
 }

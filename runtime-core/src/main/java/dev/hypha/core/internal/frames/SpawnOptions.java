@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param name the name that the caller gave to the call, if there is one
 /// @param logEntries the entries of the caller's log context
 /// @param checkpoint the checkpoint of an earlier attempt, if there is one
+/// @param unit the version of the unit in which the call runs; null for the class path
 public record SpawnOptions(
         long timeoutNanos,
         int attempt,
@@ -31,12 +32,13 @@ public record SpawnOptions(
         @Nullable TraceContext trace,
         @Nullable String name,
         LogEntries logEntries,
-        @Nullable Checkpoint checkpoint) {
+        @Nullable Checkpoint checkpoint,
+        @Nullable String unit) {
     /// The options of a frame without flags.
     ///
     /// @param callers the identity at the other end of the connection
     public static SpawnOptions plain(Callers callers) {
-        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null);
+        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null);
     }
 
     /// Reads the options that [SpawnFrame#begin] wrote after the number of the task.
@@ -56,6 +58,7 @@ public record SpawnOptions(
         @Nullable TraceContext trace = null;
         @Nullable String name = null;
         LogEntries log = LogEntries.NONE;
+        @Nullable String unit = null;
         if ((flags & SpawnFrame.DEMANDS) != 0) {
             int more = in.readByte();
             if ((more & ~SpawnFrame.MORE_FLAGS) != 0) {
@@ -66,6 +69,7 @@ public record SpawnOptions(
             trace = (more & SpawnFrame.TRACE) != 0 ? Traces.read(in) : null;
             name = (more & SpawnFrame.NAME) != 0 ? readName(in) : null;
             log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? LogEntries.read(in) : log;
+            unit = (more & SpawnFrame.UNIT) != 0 ? UnitFrame.readVersion(in) : null;
         }
         @Nullable Checkpoint checkpoint = (flags & SpawnFrame.CHECKPOINT) != 0 ? Checkpoint.readCounted(in) : null;
         return new SpawnOptions(
@@ -79,7 +83,8 @@ public record SpawnOptions(
                 trace,
                 name,
                 log,
-                checkpoint);
+                checkpoint,
+                unit);
     }
 
     /// Reads and checks a name. It must be one line, because names are shown in logs and tables, and the sender

@@ -2,6 +2,8 @@ package dev.hypha.core.internal.frames;
 
 import dev.hypha.Failure;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The decisions about one chain of callers, by the numbers of this node's functions. They are looked up for each
@@ -19,6 +21,9 @@ public final class Verdicts {
     private final Map<String, String> labels;
     /// Written by any thread. If a thread does not see the decision of another one yet, it decides again.
     private final @Nullable Verdict[] byFunction;
+
+    /// The functions of units come and go, so they have no numbers.
+    private final Map<String, Verdict> byName = new ConcurrentHashMap<>();
 
     /// @param revision the revision of the rules, read before the first decision
     /// @param labels the labels of the node, read before the first decision
@@ -40,6 +45,12 @@ public final class Verdicts {
     @Nullable
     public Verdict of(int function) {
         return byFunction[function];
+    }
+
+    /// Returns the decision about a function of a unit, and makes it if necessary.
+    public Verdict of(String function, Supplier<Verdict> decision) {
+        @Nullable Verdict known = byName.get(function);
+        return known != null ? known : byName.computeIfAbsent(function, _ -> decision.get());
     }
 
     public void put(int function, Verdict verdict) {

@@ -3,9 +3,11 @@ package dev.hypha.durable.internal.data;
 import dev.hypha.Call;
 import dev.hypha.Strategy;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.durable.DurableException;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.SharedValues;
+import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -24,7 +26,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
     ///
     /// @param ancestorLanes the lanes that the ancestors of a step hold
     /// @throws DurableException if the call cannot be stored
-    public static EncodedCall of(Call<?> call, List<String> ancestorLanes, ValueCodec values) {
+    public static EncodedCall of(Call<?> call, List<String> ancestorLanes, CallHost host) {
         refuseIf(call.retries().hasConditions(), call, "RetryRules.unless", "name exceptions with except(...)");
         refuseIf(
                 !call.placement().strategy().equals(Strategy.LEAST_LOADED),
@@ -35,11 +37,12 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
         refuseIf(call.options().resumedFrom().isPresent(), call, "Call.resuming", "pass the state as an argument");
         CheckedBytes arguments;
         try {
-            arguments = write(call.function(), call.arguments(), values);
+            arguments = write(call.function(), call.arguments(), host.valuesOf(call.function()));
         } catch (RuntimeException e) {
             throw Errors.badValue("the arguments of " + call.function().name() + " cannot be stored: " + reason(e));
         }
-        EncodedCall encoded = new EncodedCall(CallKind.of(call), StoredOptions.write(call, ancestorLanes), arguments);
+        CallKind kind = CallKind.of(call, host.unitOf(call.function()).orElse(""));
+        EncodedCall encoded = new EncodedCall(kind, StoredOptions.write(call, ancestorLanes), arguments);
         encoded.checkSize();
         return encoded;
     }
@@ -92,6 +95,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
         }
         try {
             Call<R> call = StoredOptions.read(options).applyTo(Call.of(function, read));
+            call = kind.unit().isEmpty() ? call : call.in(kind.unit());
             call = kind.priority() == 0 ? call : call.priority(kind.priority());
             return kind.placement().isEmpty() ? call : call.on(kind.readPlacement());
         } catch (RuntimeException e) {
@@ -102,7 +106,8 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
     /// Whether this is the same function with equal arguments. Their bytes may differ, such as by the order of a set
     /// or the version of a record.
     public boolean isSameAs(EncodedCall other, Call<?> otherCall, ValueCodec values) {
-        if (kind.functionId() != other.kind.functionId()) {
+        if (kind.functionId() != other.kind.functionId()
+                || !UnitNames.nameOf(kind.unit()).equals(UnitNames.nameOf(other.kind.unit()))) {
             return false;
         }
         if (arguments.equals(other.arguments)) {
@@ -119,6 +124,9 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
         try {
             StoredOptions stored = StoredOptions.read(options);
             stored.name().ifPresent(name -> parts.add("named " + name));
+            if (!kind.unit().isEmpty()) {
+                parts.add("in " + kind.unit());
+            }
             if (!kind.placement().isEmpty()) {
                 parts.add("on " + kind.readPlacement());
             }

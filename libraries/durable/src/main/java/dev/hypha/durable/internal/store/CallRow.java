@@ -44,7 +44,8 @@ public record CallRow(
 
     /// Needs a condition on `c`.
     static final String SELECT = """
-            SELECT c.seq, c.id, c.function_id, c.function_name, c.priority, c.placement, c.options, c.callers, c.trace,
+            SELECT c.seq, c.id, c.function_id, c.function_name, c.priority, c.placement, c.unit, c.options,
+                c.callers, c.trace,
                 c.lane, c.submitted, CASE WHEN q.due > c.due AND q.due > {now} THEN q.due ELSE c.due END AS due,
                 (SELECT id FROM $calls WHERE seq = c.parent) AS parent, q.state AS place, q.crashes, q.cancel, q.waiting,
                 (SELECT 1 FROM $leases WHERE id = q.owner AND expires >= {clock}) AS has_lease,

@@ -48,6 +48,7 @@ public record Claim(
                 row.getLong("function_id"),
                 Sql.text(row, "function_name"),
                 row.getInt("priority"),
-                Sql.text(row, "placement"));
+                Sql.text(row, "placement"),
+                Sql.text(row, "unit"));
     }
 }

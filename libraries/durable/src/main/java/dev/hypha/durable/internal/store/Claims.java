@@ -124,7 +124,7 @@ public final class Claims {
         while (true) {
             Optional<Map.Entry<Long, CallKind>> sample = database.read(
                     sql -> sql.first("""
-                    SELECT q.seq, function_id, function_name, priority, placement
+                    SELECT q.seq, function_id, function_name, priority, placement, unit
                     FROM (SELECT COALESCE(
                             (SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? ORDER BY due LIMIT 1),
                             (SELECT seq FROM $queue WHERE state = 'alone' AND queue = ? ORDER BY due LIMIT 1)) AS seq) q

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 abstract class Dialect {
     /// Parameters: [#callParameters].
     static final String INSERT_CALL = """
-            INSERT INTO $calls (id, parent, function_id, function_name, priority, placement, options, arguments, lane,
-                    callers, trace, origin, submitted, due)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, {clock} + clock_offset, COALESCE(?, {clock} + clock_offset + ?)
+            INSERT INTO $calls (id, parent, function_id, function_name, priority, placement, unit, options, arguments,
+                    lane, callers, trace, origin, submitted, due)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+                {clock} + clock_offset, COALESCE(?, {clock} + clock_offset + ?)
             FROM $meta WHERE store_id = ? AND version = {version}
             ON CONFLICT (id) DO NOTHING
             """;
@@ -42,7 +43,7 @@ abstract class Dialect {
     /// The columns of [Claim#read], from a claimed row `q`.
     static final String CLAIMED = """
             q.seq, q.token, q.attempt, q.lane, q.checkpoint, c.id, c.function_id, c.function_name, c.priority,
-            c.placement, c.options, c.arguments, c.callers, c.trace, c.origin, c.due
+            c.placement, c.unit, c.options, c.arguments, c.callers, c.trace, c.origin, c.due
             """;
 
     private final Map<String, String> words;
@@ -85,6 +86,7 @@ abstract class Dialect {
             kind.function(),
             kind.priority(),
             kind.placement(),
+            kind.unit(),
             call.call().options(),
             call.call().arguments(),
             call.lane(),

@@ -72,7 +72,7 @@ public final class Orders {
                         AND (o.follows_parent = 1 OR o.seq = (SELECT cause FROM $outcomes WHERE seq = ?))) = 1
                 """, row -> row.getLong(1), seq, seq);
         CallKind kind = sql.first(
-                        "SELECT function_id, function_name, priority, placement FROM $calls WHERE seq = ?",
+                        "SELECT function_id, function_name, priority, placement, unit FROM $calls WHERE seq = ?",
                         Claim::readKind,
                         seq)
                 .orElseThrow(() -> Errors.unknown(id));

@@ -4,6 +4,7 @@ import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
 import java.time.Instant;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -175,5 +177,32 @@ public final class Queries {
                         row -> Map.entry(CallRow.stateNamed(row.getString(1)), row.getLong(2))))
                 .forEach(each -> counts.merge(each.getKey(), each.getValue(), Long::sum));
         return counts;
+    }
+
+    /// Counts the calls that may still run in a unit, also as dead letters, and the schedules that submit such calls.
+    ///
+    /// @param unit a version, or a name for all versions
+    public long countIn(String unit) {
+        Predicate<String> isIn = stored -> (stored + ":").startsWith(unit + ":");
+        long calls = database
+                .read(sql -> sql.query(
+                        "SELECT c.unit, count(*) FROM $queue q JOIN $calls c ON c.seq = q.seq WHERE c.unit <> '' GROUP BY 1",
+                        row -> Map.entry(row.getString(1), row.getLong(2))))
+                .stream()
+                .filter(each -> isIn.test(each.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        return calls
+                + database.read(sql -> sql.texts("SELECT definition FROM $schedules")).stream()
+                        .filter(definition -> isIn.test(unitOf(definition)))
+                        .count();
+    }
+
+    private static String unitOf(String schedule) {
+        try {
+            return Json.read(schedule, EncodedCall.class).kind().unit();
+        } catch (RuntimeException e) {
+            return ""; // it is damaged, and never fires
+        }
     }
 }

@@ -53,7 +53,8 @@ public final class Submissions {
 
     private static Optional<Stored> known(Sql sql, String id) throws SQLException {
         return sql.first(
-                "SELECT seq, function_id, function_name, priority, placement, options, arguments FROM $calls WHERE id = ?",
+                "SELECT seq, function_id, function_name, priority, placement, unit, options, arguments"
+                        + " FROM $calls WHERE id = ?",
                 row -> new Stored(row.getLong("seq"), Optional.of(Claim.readCall(row))),
                 id);
     }

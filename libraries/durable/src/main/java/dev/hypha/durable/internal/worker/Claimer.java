@@ -29,7 +29,7 @@ final class Claimer {
     private final LeaseKeeper leases;
     private final Recorder recorder;
     private final Map<Long, FunctionDescriptor<?, ?>> runnable = new HashMap<>();
-    private final Map<Long, Optional<Source>> sources = new HashMap<>();
+    private final Map<Long, Optional<Queue>> queues = new HashMap<>();
 
     /// The queues that may have due calls.
     private final Set<Long> due = new HashSet<>();
@@ -39,21 +39,27 @@ final class Claimer {
     private @Nullable Reservation reservation;
     private @Nullable Run suspect;
 
-    /// A queue whose function this worker has.
-    private static final class Source {
-        final long queue;
+    /// What runs the calls of a queue.
+    ///
+    /// @param version that of the function's unit
+    record Code(FunctionDescriptor<?, ?> function, Optional<String> version) {}
+
+    /// A queue whose function this worker has, or may get with a unit.
+    private static final class Queue {
+        final long number;
         final CallKind kind;
-        final FunctionDescriptor<?, ?> function;
         final Placement placement;
         long lastTurn;
 
-        Source(CallKind kind, FunctionDescriptor<?, ?> function) {
-            this.queue = kind.queue();
+        Queue(CallKind kind) {
+            this.number = kind.queue();
             this.kind = kind;
-            this.function = function;
             this.placement = kind.readPlacement();
         }
     }
+
+    /// A queue with the code that runs its calls now. It is not kept, as another version may become active.
+    private record Source(Queue queue, Code code) {}
 
     /// A call that must run alone, for which this worker lets its other calls end.
     private record Reservation(long lease, long seq, Source source) {}
@@ -146,7 +152,8 @@ final class Claimer {
         for (long queue : List.copyOf(due)) {
             sourceOf(store, queue).filter(it -> !isPaused(it)).ifPresentOrElse(order::add, () -> due.remove(queue));
         }
-        order.sort(Comparator.<Source>comparingInt(it -> -it.kind.priority()).thenComparingLong(it -> it.lastTurn));
+        order.sort(Comparator.<Source>comparingInt(it -> -it.queue.kind.priority())
+                .thenComparingLong(it -> it.queue.lastTurn));
         Result result = Result.DONE;
         for (Source source : order) {
             int room = room(source);
@@ -159,7 +166,7 @@ final class Claimer {
             if (wanted == 0) {
                 result = Result.NO_ROOM;
             } else if (claimFrom(store, lease, source, wanted) < wanted) {
-                due.remove(source.queue);
+                due.remove(source.queue.number);
             } else { // the next turn chooses again, before a queue of a lower priority takes a slot
                 return wanted < free ? Result.MORE : Result.DONE;
             }
@@ -169,11 +176,11 @@ final class Claimer {
 
     /// @param slots those that are taken for the calls
     private int claimFrom(DurableStore store, long lease, Source source, int slots) {
-        source.lastTurn = ++turns;
+        source.queue.lastTurn = ++turns;
         int started = 0;
         try {
-            for (Claim claim : store.claims().claim(as(lease, source), source.queue, slots)) {
-                Run run = new Run(runs, source.queue, claim, source.function, 1);
+            for (Claim claim : store.claims().claim(as(lease, source), source.queue.number, slots)) {
+                Run run = new Run(runs, source.queue.number, claim, source.code, 1);
                 started++;
                 start(run, lease);
             }
@@ -193,7 +200,7 @@ final class Claimer {
             recorder.recordNotes(store); // so that a crash does not count against the calls that only wait
             var _ = recorder.recordReports(store);
             for (Claim claim : store.claims().claimReserved(as(reserved.lease(), reserved.source()), reserved.seq())) {
-                Run run = new Run(runs, reserved.source().queue, claim, reserved.source().function, unused);
+                Run run = new Run(runs, reserved.source().queue.number, claim, reserved.source().code, unused);
                 unused = 0;
                 suspect = run;
                 start(run, reserved.lease());
@@ -216,30 +223,42 @@ final class Claimer {
         return new Claims.Claimant(
                 lease,
                 context.node().name(),
-                source.kind.function(),
-                source.function.traits().idempotent());
+                source.queue.kind.function(),
+                source.code.function.traits().idempotent());
     }
 
     private int room(Source source) {
-        return context.host().room(source.function, source.placement);
+        return context.host().room(source.code.function, source.queue.placement);
     }
 
     private boolean isPaused(Source source) {
-        return paused.contains(source.kind.function()) || paused.contains(DurableOperator.ALL_FUNCTIONS);
+        return paused.contains(source.queue.kind.function()) || paused.contains(DurableOperator.ALL_FUNCTIONS);
     }
 
     /// Returns empty if the queue has no calls, or this worker lacks their function.
     private Optional<Source> sourceOf(DurableStore store, long queue) {
-        if (!sources.containsKey(queue)) {
-            if (sources.size() == KINDS_MAX) {
-                sources.clear();
+        if (!queues.containsKey(queue)) {
+            if (queues.size() == KINDS_MAX) {
+                queues.clear();
             }
             store.claims().kindOf(queue).ifPresent(kind -> {
-                sources.put(
-                        queue,
-                        Optional.ofNullable(runnable.get(kind.functionId())).map(it -> new Source(kind, it)));
+                boolean mayRun = !kind.unit().isEmpty() || canRun(kind.functionId());
+                queues.put(queue, mayRun ? Optional.of(new Queue(kind)) : Optional.empty());
             });
         }
-        return sources.getOrDefault(queue, Optional.empty());
+        return queues.getOrDefault(queue, Optional.empty())
+                .flatMap(known -> codeOf(known.kind).map(code -> new Source(known, code)));
+    }
+
+    private Optional<Code> codeOf(CallKind kind) {
+        if (kind.unit().isEmpty()) {
+            return Optional.ofNullable(runnable.get(kind.functionId())).map(it -> new Code(it, Optional.empty()));
+        }
+        return context.units()
+                .ifLoaded(kind.unit())
+                .flatMap(unit -> Optional.<FunctionDescriptor<?, ?>>ofNullable(
+                                unit.catalogues().function(kind.functionId()))
+                        .filter(function -> function.name().equals(kind.function())) // rights go by the name
+                        .map(function -> new Code(function, Optional.of(unit.version()))));
     }
 }

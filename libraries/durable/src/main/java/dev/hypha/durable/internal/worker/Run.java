@@ -37,6 +37,7 @@ public final class Run implements StoredRun {
     private final long queue;
     private final Claim claim;
     private final FunctionDescriptor<?, ?> function;
+    private final Optional<String> version;
 
     // Set before the function starts.
     private @Nullable Call<?> call;
@@ -68,11 +69,12 @@ public final class Run implements StoredRun {
     }
 
     /// @param slots those that the worker has taken for it
-    Run(Runs runs, long queue, Claim claim, FunctionDescriptor<?, ?> function, int slots) {
+    Run(Runs runs, long queue, Claim claim, Claimer.Code code, int slots) {
         this.runs = runs;
         this.queue = queue;
         this.claim = claim;
-        this.function = function;
+        this.function = code.function();
+        this.version = code.version();
         this.slots = slots;
     }
 
@@ -137,7 +139,8 @@ public final class Run implements StoredRun {
                 Origin.readCallers(claim.callers()).stream().map(Identity::new).toList();
         restored = claim.checkpoint().map(bytes -> bytes.content("the checkpoint"));
         checkpointed = restored.isPresent();
-        Call<?> read = claim.call().read(function, runs.context().host().values());
+        Call<?> stored = claim.call().read(function, runs.context().host().valuesOf(function));
+        Call<?> read = version.isPresent() ? stored.in(version.get()) : stored;
         call = read.name().isPresent() ? read : read.named(claim.id().isBlank() ? "durable" : claim.id());
         return call;
     }
@@ -350,7 +353,7 @@ public final class Run implements StoredRun {
         try {
             return new Report.Succeeded(
                     runId(),
-                    Results.write(function, result, runs.context().host().values()));
+                    Results.write(function, result, runs.context().host().valuesOf(function)));
         } catch (DurableException e) {
             return new Report.Failed(runId(), StoredFailure.of(e, true), OptionalLong.empty());
         }

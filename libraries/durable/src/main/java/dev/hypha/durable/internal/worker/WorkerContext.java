@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.UnitHost;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 public record WorkerContext(
         NodeId node,
         CallHost host,
+        UnitHost units,
         Supplier<DurableStore> store,
         Cluster cluster,
         int concurrency,

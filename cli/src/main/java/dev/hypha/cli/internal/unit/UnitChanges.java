@@ -1,0 +1,209 @@
+package dev.hypha.cli.internal.unit;
+
+import dev.hypha.NodeId;
+import dev.hypha.Progress;
+import dev.hypha.cli.internal.support.ClusterCommand;
+import dev.hypha.cli.internal.support.DefaultLog;
+import dev.hypha.cli.internal.support.DisplayText;
+import dev.hypha.cli.internal.support.OutputFormat;
+import dev.hypha.cli.internal.support.RecordJson;
+import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.cluster.ClientOptions;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.units.DeployKey;
+import dev.hypha.units.Deployment;
+import dev.hypha.units.UnitChange;
+import dev.hypha.units.Units;
+import dev.hypha.units.UnitsCatalogue;
+import dev.hypha.wasm.WasmOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The commands that change a unit.
+final class UnitChanges {
+    private static final String ACCEPT = "Activate it even if it lacks functions or fields of the active version.";
+
+    private UnitChanges() {}
+
+    /// The JSON of a change.
+    record Result(String unit, String change, List<NodeId> nodes, List<String> warnings) {}
+
+    abstract static class Change extends ClusterCommand {
+        private static final long QUIET_NANOS = 1_000_000_000;
+
+        @Option(
+                names = "--deploy-key",
+                required = true,
+                paramLabel = "FILE",
+                description = "The key of 'hypha unit keygen'.")
+        private Path keyFile = Path.of("");
+
+        @Mixin
+        private OutputFormat output = new OutputFormat();
+
+        private long shownNanos = System.nanoTime() - QUIET_NANOS;
+
+        Change(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        protected ClusterRuntime connect(ClientOptions options) {
+            DefaultLog.quiet();
+            return options.connectBriefly(new UnitsCatalogue());
+        }
+
+        @Override
+        protected final int run(ClusterRuntime runtime) throws InterruptedException {
+            DeployKey key = DeployKey.read(surroundings().folder().resolve(keyFile));
+            Result result = change(Units.of(runtime).reporting(this::show), key);
+            if (output.isJson()) {
+                out().println(RecordJson.of(result).toPrettyString());
+            } else {
+                result.warnings.forEach(each -> err().println(DisplayText.line("hypha: " + each)));
+                out().println(result.unit + " is " + result.change + " on "
+                        + result.nodes.stream().map(NodeId::name).collect(Collectors.joining(", ")));
+            }
+            return OK;
+        }
+
+        abstract Result change(Units units, DeployKey key) throws InterruptedException;
+
+        /// Prints a line each second, and at the end of an upload.
+        private void show(Progress progress) {
+            boolean isEnd = progress.total() > 0 && progress.done() == progress.total();
+            if (isEnd || System.nanoTime() - shownNanos >= QUIET_NANOS) {
+                shownNanos = System.nanoTime();
+                err().println(progress.message()
+                        + (progress.total() == 0
+                                ? ""
+                                : String.format(Locale.ROOT, ": %,d of %,d bytes", progress.done(), progress.total())));
+            }
+        }
+
+        static Result resultOf(String unit, String what, UnitChange change) {
+            return new Result(unit, what, change.nodes(), change.warnings());
+        }
+
+        static Result activate(Units units, String version, DeployKey key, boolean acceptsChanges)
+                throws InterruptedException {
+            return resultOf(
+                    version,
+                    "active",
+                    acceptsChanges ? units.activateAcceptingChanges(version, key) : units.activate(version, key));
+        }
+    }
+
+    @Command(name = "deploy", description = "Signs and uploads a version: jars, or one WebAssembly module.")
+    static final class Deploy extends Change {
+        @Parameters(index = "0", paramLabel = "NAME:VERSION", description = "Such as shop:2.")
+        private String version = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "FILE",
+                description = "Jars and folders of classes, or a .wasm file.")
+        private List<Path> files = List.of();
+
+        @Option(names = "--activate", description = "Also make it the version that calls take.")
+        private boolean activates;
+
+        @Option(names = "--accept-changes", description = ACCEPT)
+        private boolean acceptsChanges;
+
+        @Mixin
+        private ModuleOptions module = new ModuleOptions();
+
+        @Option(
+                names = "--idempotent",
+                split = ",",
+                paramLabel = "EXPORT",
+                description = "WebAssembly: the exports that may run again; '*' for all.")
+        private List<String> idempotent = List.of();
+
+        @Option(names = "--reusable", description = "WebAssembly: let later calls use an instance again.")
+        private boolean reusable;
+
+        @Option(
+                names = "--host-function",
+                split = ",",
+                paramLabel = "NAME",
+                description = "WebAssembly: the workers' host functions that it may import.")
+        private List<String> hostFunctions = List.of();
+
+        Deploy(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        Result change(Units units, DeployKey key) throws InterruptedException {
+            Deployment deployment = deployment();
+            for (Map.Entry<String, String> each : module.settings().entrySet()) {
+                deployment = deployment.setting(each.getKey(), each.getValue());
+            }
+            Result deployed = resultOf(version, "deployed", units.deploy(deployment, key));
+            return activates ? activate(units, version, key, acceptsChanges) : deployed;
+        }
+
+        private Deployment deployment() {
+            Path base = surroundings().folder();
+            WasmOptions options = module.options(base);
+            options = idempotent.isEmpty() ? options : options.idempotent(idempotent.toArray(String[]::new));
+            options = hostFunctions.isEmpty() ? options : options.hostFunctions(hostFunctions.toArray(String[]::new));
+            options = reusable ? options.reusable() : options;
+            if (options.equals(WasmOptions.DEFAULT)) {
+                return Deployment.of(version, files.stream().map(base::resolve).toArray(Path[]::new));
+            } else if (files.size() > 1
+                    || files.getFirst().toString().toLowerCase(Locale.ROOT).endsWith(".jar")) {
+                throw wrong("the options for WebAssembly need one module, not " + files + "; leave them out for jars");
+            }
+            return options.deploying(version, base.resolve(files.getFirst()));
+        }
+    }
+
+    @Command(name = "activate", description = "Loads a version on all workers, and makes it the one that calls take.")
+    static final class Activate extends Change {
+        @Parameters(paramLabel = "NAME:VERSION", description = "A deployed version; an earlier one to go back.")
+        private String version = "";
+
+        @Option(names = "--accept-changes", description = ACCEPT)
+        private boolean acceptsChanges;
+
+        Activate(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        Result change(Units units, DeployKey key) throws InterruptedException {
+            return activate(units, version, key, acceptsChanges);
+        }
+    }
+
+    @Command(name = "remove", description = "Waits for the calls of a version, and removes it.")
+    static final class Remove extends Change {
+        @Parameters(
+                paramLabel = "NAME[:VERSION]",
+                description = "A version that is not active, or a name for all versions.")
+        private String unit = "";
+
+        @Option(names = "--wait", paramLabel = "DURATION", description = "How long to wait for calls (default: 1m).")
+        private String wait = "1m";
+
+        Remove(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        Result change(Units units, DeployKey key) throws InterruptedException {
+            return resultOf(unit, "removed", units.remove(unit, key, ClientOptions.duration(wait)));
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.hypha.units.internal;
+
+import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
+import dev.hypha.blobs.internal.Workers;
+import dev.hypha.codec.CatalogueSet;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.UnitPins;
+import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.Services;
+import dev.hypha.units.UnitException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/// The units of a worker that trusts a key: it assembles the parts, and keeps them in step with the cluster. Thread
+/// safe.
+final class UnitWorker {
+    private static final Duration TICK = Duration.ofMillis(500);
+
+    /// How often the registers are read although their watch has reported nothing.
+    private static final Duration REFRESH = Duration.ofSeconds(30);
+
+    /// How long callers wait for a worker that starts, and cannot read the registers.
+    private static final Duration START = Duration.ofSeconds(3);
+
+    private static final Duration HAND_OVER = Duration.ofSeconds(30);
+
+    private final NodeBridge node;
+    private final Workers workers;
+    private final UnitFolder folder;
+    private final States states;
+    private final Transfers transfers;
+    private final Versions versions;
+    private final Set<NodeId> toMeet = ConcurrentHashMap.newKeySet();
+    private final Semaphore registersChanged = new Semaphore(0);
+    private final List<Thread> threads;
+    private volatile boolean stopped;
+
+    @FunctionalInterface
+    private interface Work {
+        void run() throws InterruptedException;
+    }
+
+    private UnitWorker(NodeBridge node, Set<String> trusted) {
+        this.node = node;
+        workers = new Workers(node);
+        folder = UnitFolder.open(Optional.ofNullable(node.settings().get(UnitsLibrary.FOLDER.text()))
+                .filter(path -> !path.isEmpty())
+                .map(Path::of));
+        states = new States(node, trusted, folder);
+        transfers = new Transfers(node, states, folder, Long.parseLong(setting(UnitsLibrary.DISK_BYTES)));
+        versions = new Versions(node, folder, transfers, Durations.parse(setting(UnitsLibrary.KEEP_LOADED)));
+        // Separate threads, because a transfer may take minutes, and the registers may be out of reach.
+        threads = List.of(loop("registers", this::follow), loop("files", this::fetch), loop("versions", this::tend));
+    }
+
+    static UnitWorker start(NodeBridge node, Set<String> trusted) {
+        UnitWorker worker = new UnitWorker(node, trusted);
+        node.units().starting(worker.versions::loadSoon);
+        worker.states.start(worker.versions::follow);
+        worker.toMeet.addAll(worker.workers.active());
+        worker.threads.forEach(Thread::start);
+        CompletableFuture.delayedExecutor(START.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(node.units()::started);
+        node.metrics().provide(UnitsLibrary.STORED.name(), worker.folder::bytes);
+        return worker;
+    }
+
+    private String setting(DeclaredKey key) {
+        return node.settings().getOrDefault(key.text(), key.defaultText());
+    }
+
+    private Thread loop(String name, Work work) {
+        Runnable loop = () -> {
+            try {
+                while (!stopped) {
+                    work.run();
+                }
+            } catch (InterruptedException e) {
+                // The node stops.
+            } catch (IllegalStateException e) {
+                if (node.runtime().self().state() != NodeInfo.State.LEFT) { // it closes before it stops this
+                    throw e;
+                }
+            }
+        };
+        return Thread.ofVirtual()
+                .name("hypha-units-" + name)
+                .unstarted(ErrorGuard.restarting("the work on units", loop));
+    }
+
+    private void follow() throws InterruptedException {
+        registersChanged.drainPermits();
+        boolean isRead = states.readRegisters(registersChanged::release);
+        if (isRead) {
+            node.units().started();
+        }
+        var _ = registersChanged.tryAcquire((isRead ? REFRESH : TICK).toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void fetch() throws InterruptedException {
+        Thread.sleep(TICK);
+        List<NodeId> active = workers.active();
+        for (NodeId each : List.copyOf(toMeet)) {
+            boolean isWorker = active.contains(each) && !each.equals(workers.self());
+            if (isWorker || !node.peers().containsKey(each)) {
+                toMeet.remove(each);
+            }
+            if (isWorker) {
+                var _ = exchangeWith(each);
+            }
+        }
+        transfers.tend();
+    }
+
+    private void tend() throws InterruptedException {
+        Thread.sleep(TICK);
+        versions.tend();
+    }
+
+    /// Compares the states with those of a node soon. The registers may have lost them, or hold a forgery.
+    void meet(NodeId peer) {
+        toMeet.add(peer);
+    }
+
+    /// @return the files that the other worker lacks
+    private List<Blob> exchangeWith(NodeId other) throws InterruptedException {
+        Reply reply = Requests.replyOf(
+                workers.ask(other, UnitFunctionsCalls.exchange(states.all()).within(Requests.QUESTION)));
+        reply.states().forEach(states::offer);
+        return reply.missing();
+    }
+
+    /// Sends files to workers that lack them, because nobody can ask a node that drains.
+    void handOver() {
+        long until = System.nanoTime() + HAND_OVER.toNanos();
+        try {
+            for (NodeId each : workers.active().stream()
+                    .filter(it -> !it.equals(workers.self()))
+                    .limit(2)
+                    .toList()) {
+                for (int round = 0; round < 2 && System.nanoTime() - until < 0; round++) { // manifests, then files
+                    transfers.send(each, exchangeWith(each));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        threads.forEach(Thread::interrupt);
+        states.close();
+        versions.close();
+        folder.close();
+    }
+
+    // ---- requests
+
+    States states() {
+        return states;
+    }
+
+    Transfers transfers() {
+        return transfers;
+    }
+
+    Reply propose(Signed next, String version, NodeId deployer) {
+        UnitState.Version added = states.verify(next).require(version);
+        List<Blob> missing = transfers.expect(added, deployer);
+        if (missing.isEmpty()) {
+            versions.check(added);
+        }
+        return new Reply("", "", missing, List.of());
+    }
+
+    Reply prepare(Signed next, boolean acceptsChanges) throws InterruptedException {
+        UnitState wanted = states.verify(next);
+        UnitState now = states.latest(wanted.name());
+        CatalogueSet added = versions.load(now.require(wanted.active()).version());
+        if (!acceptsChanges && now.followsActive(wanted.active())) {
+            versions.loadedOf(now.active())
+                    .ifPresent(active -> new LockCheck(active, added).refuseBreaks(now.active(), wanted.active()));
+        }
+        return Reply.OK;
+    }
+
+    Reply users(Signed next, String unit) {
+        var _ = states.verify(next);
+        for (UnitPins library : Services.load(UnitPins.class)) {
+            library.pinning(node, unit).ifPresent(work -> {
+                throw new UnitException("HYP-UNIT-008 " + unit + " cannot be removed: " + work);
+            });
+        }
+        return Reply.of(Integer.toString(versions.users(unit)));
+    }
+
+    Reply apply(Signed stored) {
+        states.take(stored);
+        return Reply.of(folder.isTemporary() ? Requests.NO_FOLDER : "");
+    }
+
+    Reply exchange(NodeId caller, List<Signed> theirs) {
+        if (!transfers.isWorker(caller)) {
+            return Reply.OK;
+        }
+        theirs.forEach(states::offer);
+        return new Reply("", "", transfers.missing(), states.all());
+    }
+
+    WorkerStatus status() {
+        return new WorkerStatus("", versions.copies(), versions.warnings());
+    }
+}

@@ -1,0 +1,101 @@
+package dev.hypha.units;
+
+import static dev.hypha.units.Nodes.ORDER;
+import static dev.hypha.units.Nodes.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.blobs.Share;
+import dev.hypha.blobs.Sharing;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.testkit.internal.Await;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import shop.Shop;
+import shop.ShopCalls;
+
+/// A version that is removed leaves nothing in memory.
+@Tag("trial")
+@Timeout(900)
+class UnloadingTest {
+    /// More than the versions of a record that one codec reads.
+    private static final int VERSIONS = Boolean.getBoolean("hypha.trial") ? 200 : 19;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void metaspaceStaysFlatWhileOneClientFollowsRecordsThatChange() throws Exception {
+        List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
+        List<Long> metaspace = new ArrayList<>();
+        try (Nodes nodes = Nodes.start(1, folder);
+                Share<Shop.Tariff> tariff =
+                        Sharing.of(nodes.cluster().client()).put(new Shop.Tariff(Map.of("tea", 5L)))) {
+            for (int number = 1; number <= VERSIONS; number++) {
+                String version = "shop:" + number;
+                Path classes = ShopBuild.of(
+                        "v" + number, "/* more components */", ", int added" + number, "/* more values */", ", 1");
+                nodes.units().deploy(Deployment.of(version, classes), nodes.key());
+                nodes.units().activateAcceptingChanges(version, nodes.key());
+                assertEquals(
+                        new Shop.Quote("v" + number, 9),
+                        nodes.run(ShopCalls.quote(ORDER).in("shop")));
+                assertHas(nodes.run(ShopCalls.price(tariff.ref(), "tea").in("shop")), " 5 ");
+                loaders.add(loaderOf(nodes, version));
+                if (number > 1) {
+                    nodes.units().remove("shop:" + (number - 1), nodes.key(), Duration.ofMinutes(1));
+                }
+                if (number == VERSIONS / 2 || number == VERSIONS) {
+                    Await.until(() -> "loaders are left: " + alive(loaders), () -> alive(loaders) == 1);
+                    metaspace.add(metaspace());
+                }
+            }
+            System.out.println("metaspace after " + VERSIONS / 2 + " and " + VERSIONS + " versions: " + metaspace);
+            assertEquals(List.of(), nodes.units().list().warnings());
+        }
+    }
+
+    private static WeakReference<ClassLoader> loaderOf(Nodes nodes, String version) {
+        UnitHost host = NodeBridge.of(nodes.cluster().runtime("node-1")).units();
+        return new WeakReference<>(host.ifLoaded(version).orElseThrow().classes());
+    }
+
+    private static long alive(List<WeakReference<ClassLoader>> loaders) {
+        System.gc();
+        return loaders.stream().filter(each -> !each.refersTo(null)).count();
+    }
+
+    private static long metaspace() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(each -> each.getName().equals("Metaspace"))
+                .mapToLong(each -> each.getUsage().getUsed())
+                .sum();
+    }
+
+    @Test
+    void theThreadsThatAUnitLeavesAreNamed() throws Exception {
+        Path end = folder.resolve("end");
+        try (Nodes nodes = Nodes.start(1, folder)) {
+            nodes.units().deploy(Deployment.of("leaky:1", ShopBuild.of("1")), nodes.key());
+            nodes.run(ShopCalls.leaveThreads(end.toString()).in("leaky:1"));
+            nodes.units().remove("leaky", nodes.key(), Duration.ofMinutes(1));
+            List<String> warnings = Await.value(() -> nodes.units().list().warnings(), all -> !all.isEmpty());
+            assertHas(
+                    warnings.getFirst(),
+                    "HYP-UNIT-010 leaky:1",
+                    "[forgotten platform thread, forgotten virtual thread]");
+        } finally {
+            Files.writeString(end, "");
+        }
+    }
+}
