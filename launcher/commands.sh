@@ -22,7 +22,7 @@ ca Manages a certificate authority for one cluster, in a folder.
 cert Manages a node's or a client's own certificate.
 policy Writes, checks and tests policies, which say who may do what on the nodes of a cluster.
 durable Shows why stored calls wait or have failed, and retries, cancels or signals them.
-value Shows the shared values and files that workers have.
+value Shares files, and shows the shared values that workers have.
 unit Deploys, activates and removes versions of code on running workers.
 wasm Calls a WebAssembly module in a cluster, or tries its file.
 job Runs and manages graph jobs and streams on a cluster.
@@ -325,10 +325,11 @@ END_OF_TEXT
 usage_value() {
     cat <<'END_OF_TEXT'
 Usage: hypha value [-h] [COMMAND]
-Shows the shared values and files that workers have.
+Shares files, and shows the shared values that workers have.
   -h, --help   Show this help and exit.
 Commands:
-  ls  Lists each copy with its worker, its owner and the time that it has left.
+  put  Shares a file for some time, and prints the key with which calls read it.
+  ls   Lists each copy with its worker, its owner and the time that it has left.
 
 docs/shared-values.md is the guide.
 END_OF_TEXT

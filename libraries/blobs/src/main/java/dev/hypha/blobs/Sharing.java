@@ -1,12 +1,14 @@
 package dev.hypha.blobs;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.Progress;
 import dev.hypha.Shared;
 import dev.hypha.blobs.internal.BlobService;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /// Stores large values and files in the cluster, so that calls need only a reference to them. Thread safe.
 ///
@@ -50,7 +52,18 @@ public final class Sharing {
     /// @throws IOException if the file cannot be read, or changes meanwhile
     /// @throws InterruptedException if the thread is interrupted
     public Share<MemorySegment> file(Path file) throws IOException, InterruptedException {
-        return new Share<>(service.shares().file(file));
+        return file(file, _ -> {});
+    }
+
+    /// Does the same, and reports the upload.
+    ///
+    /// @param file a regular file of any size
+    /// @param progress called by this thread for each piece
+    /// @return the share, which the caller must close
+    /// @throws IOException if the file cannot be read, or changes meanwhile
+    /// @throws InterruptedException if the thread is interrupted
+    public Share<MemorySegment> file(Path file, Consumer<Progress> progress) throws IOException, InterruptedException {
+        return new Share<>(service.shares().file(file, progress));
     }
 
     /// Returns a value as [Shared#get] does, but on any thread, and also in a client.

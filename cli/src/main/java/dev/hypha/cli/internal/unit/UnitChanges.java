@@ -1,11 +1,11 @@
 package dev.hypha.cli.internal.unit;
 
 import dev.hypha.NodeId;
-import dev.hypha.Progress;
 import dev.hypha.cli.internal.support.ClusterCommand;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.OutputFormat;
+import dev.hypha.cli.internal.support.ProgressLines;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cluster.ClientOptions;
@@ -36,8 +36,6 @@ final class UnitChanges {
     record Result(String unit, String change, List<NodeId> nodes, List<String> warnings) {}
 
     abstract static class Change extends ClusterCommand {
-        private static final long QUIET_NANOS = 1_000_000_000;
-
         @Option(
                 names = "--deploy-key",
                 required = true,
@@ -47,8 +45,6 @@ final class UnitChanges {
 
         @Mixin
         private OutputFormat output = new OutputFormat();
-
-        private long shownNanos = System.nanoTime() - QUIET_NANOS;
 
         Change(Surroundings surroundings) {
             super(surroundings);
@@ -63,7 +59,7 @@ final class UnitChanges {
         @Override
         protected final int run(ClusterRuntime runtime) throws InterruptedException {
             DeployKey key = DeployKey.read(surroundings().folder().resolve(keyFile));
-            Result result = change(Units.of(runtime).reporting(this::show), key);
+            Result result = change(Units.of(runtime).reporting(new ProgressLines(err())), key);
             if (output.isJson()) {
                 out().println(RecordJson.of(result).toPrettyString());
             } else {
@@ -75,18 +71,6 @@ final class UnitChanges {
         }
 
         abstract Result change(Units units, DeployKey key) throws InterruptedException;
-
-        /// Prints a line each second, and at the end of an upload.
-        private void show(Progress progress) {
-            boolean isEnd = progress.total() > 0 && progress.done() == progress.total();
-            if (isEnd || System.nanoTime() - shownNanos >= QUIET_NANOS) {
-                shownNanos = System.nanoTime();
-                err().println(progress.message()
-                        + (progress.total() == 0
-                                ? ""
-                                : String.format(Locale.ROOT, ": %,d of %,d bytes", progress.done(), progress.total())));
-            }
-        }
 
         static Result resultOf(String unit, String what, UnitChange change) {
             return new Result(unit, what, change.nodes(), change.warnings());

@@ -1,9 +1,11 @@
 package dev.hypha.cli.internal.value;
 
+import dev.hypha.SharedValueException;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.CommandTree;
 import dev.hypha.cli.internal.support.Help;
 import dev.hypha.cli.internal.support.Surroundings;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -14,14 +16,20 @@ public final class ValueGroup implements CommandGroup {
         commands.add(
                 "value",
                 words -> new CommandTree(words)
+                        .add("put", _ -> new ValueUpload(surroundings))
                         .add("ls", _ -> new ValueListing(surroundings))
                         .alias("list", "ls")
                         .below(new CommandLine(new Values())));
     }
 
+    @Override
+    public Optional<String> refusal(Exception failure) {
+        return failure instanceof SharedValueException ? Optional.ofNullable(failure.getMessage()) : Optional.empty();
+    }
+
     @Command(
             name = "value",
-            description = "Shows the shared values and files that workers have.",
+            description = "Shares files, and shows the shared values that workers have.",
             footer = {"", "docs/shared-values.md is the guide."})
     private static final class Values extends Help {}
 }

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Shared;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
 import dev.hypha.cli.LiveCluster;
 import dev.hypha.cli.LiveCluster.Said;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +43,18 @@ class ValueListingTest {
                 assertEquals(1, denied.code());
                 assertTrue(denied.err().contains("read-state"), denied::toString);
             }
+
+            Said put = cluster.as(
+                    "web",
+                    "value",
+                    "put",
+                    Files.writeString(folder.resolve("model"), "abc").toString());
+            assertTrue(put.err().contains("3 of 3 bytes"), put::toString);
+            assertEquals(
+                    3, sharing.get(new Shared<MemorySegment>(put.out().strip())).byteSize());
+            Said missing = cluster.as("web", "value", "put", "gone");
+            assertEquals(1, missing.code());
+            assertTrue(missing.err().contains("HYP-SHARE-002 gone cannot be shared"), missing::toString);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.hypha.blobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
+import dev.hypha.Progress;
 import dev.hypha.SharedValueException;
 import dev.hypha.blobs.internal.Reply.Status;
 import dev.hypha.spi.ValueCodec;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
@@ -67,12 +69,17 @@ public final class OwnedShares {
     }
 
     /// Shares the content of a file.
-    public OpenShare file(Path file) throws IOException, InterruptedException {
+    public OpenShare file(Path file, Consumer<Progress> progress) throws IOException, InterruptedException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException(file + " is not a regular file; pack a folder into one, or save a pipe's content");
         }
         Digest content = new Digest().addRest(file);
-        return share(content, true, Pieces.of(file, content.bytes()));
+        Pieces pieces = Pieces.of(file, content.bytes());
+        return share(content, true, offset -> {
+            byte[] piece = pieces.read(offset);
+            progress.accept(new Progress(offset + piece.length, content.bytes(), "uploading"));
+            return piece;
+        });
     }
 
     private OpenShare share(Digest content, boolean isFile, Pieces pieces) throws IOException, InterruptedException {
