@@ -42,7 +42,7 @@ class ConfigProblemsTest {
                         || !key.text().matches("(jobs|durable|coordination.etcd|coordination.redis)\\..*"))
                 .filter(key -> !key.text()
                         .matches("cluster|application-version|log.context-keys|checkpoint.(?!store).*"
-                                + "|coordination.algorithm|rollout.allow"));
+                                + "|coordination.algorithm|rollout.allow|units.trusted-keys"));
     }
 
     @ParameterizedTest

@@ -4,11 +4,14 @@ import static dev.hypha.units.Nodes.assertRefused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.NodeId;
+import dev.hypha.cluster.ClusterConfig;
+import dev.hypha.cluster.ConfigException;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Registers;
@@ -32,6 +35,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -224,6 +228,16 @@ class RefusalsTest {
             }
             assertEquals(5, nodes.units().list().byVersion().size());
         }
+    }
+
+    @Test
+    void aTrustedKeyThatIsNoPublicKeyStopsTheStart() throws IOException {
+        Path file = Files.writeString(folder.resolve("node.yaml"), "units: {trusted-keys: [deploy.key]}");
+        assertHas(
+                assertThrows(ConfigException.class, () -> ClusterConfig.load(file, Map.of()))
+                        .getMessage(),
+                "units.trusted-keys",
+                "hypha unit keygen");
     }
 
     @Test
