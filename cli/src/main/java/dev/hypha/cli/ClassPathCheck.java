@@ -1,6 +1,7 @@
 package dev.hypha.cli;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,8 +57,9 @@ final class ClassPathCheck {
     /// @throws ReflectiveOperationException if the program is missing or throws
     public static void main(String[] arguments) throws ReflectiveOperationException {
         atStart(List.of("dev"));
-        Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
-                Arrays.copyOfRange(arguments, 1, arguments.length));
+        Method main = Class.forName(arguments[0]).getDeclaredMethod("main", String[].class);
+        main.setAccessible(true); // as with java itself, the class need not be public
+        main.invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 
     /// Checks this JVM's class path for a command, and ends the process if the command would be of no use.

@@ -76,6 +76,8 @@ class ArchitectureTest {
             stream: stream.internal.operator stream.internal.plan stream.internal.simulation stream.internal.state
             stream: stream.internal.worker
             transport: transport.internal
+            units: units.internal
+            wasm: wasm.internal
             """;
 
     private static final Boundaries HYPHA = new Boundaries(ClassPath.today());

@@ -100,11 +100,11 @@ class LauncherTest {
         assertEquals(1, trainings().size());
         String started = shell(container + "hypha node");
         assertTrue(started.contains("/my hypha/cache/classes.") && started.contains("-Xmx161m"), started);
+        assertTrue(shell(container + "hypha node --class-path shop.jar").contains("AOTCache"));
 
         for (String other : List.of(
                 "JDK_JAVA_OPTIONS=-Xshare:off hypha node",
                 "JDK_JAVA_OPTIONS=@options hypha node",
-                "hypha node --class-path shop.jar",
                 "touch -t 202001010000 my*/lib/*.jar; hypha node",
                 "hypha cache; echo 'JAVA_RUNTIME_VERSION=\"25.0.2\"' >>jdk/release; hypha node")) {
             assertFalse(shell(container + other).contains("AOTCache"), other);
@@ -119,10 +119,10 @@ class LauncherTest {
     }
 
     @Test
-    void classPathsMayStandAnywhereAndPrecedeHyphasJars() throws Exception {
+    void classPathsMayStandAnywhereAndFollowHyphasJars() throws Exception {
         String said = shell("hypha job submit --class-path a.jar job.yaml --class-path='b/*'");
 
-        assertTrue(said.contains(" -cp a.jar:b/*:" + folder.toRealPath().resolve("my hypha/lib/*")), said);
+        assertTrue(said.contains(" -cp " + folder.toRealPath().resolve("my hypha/lib/*") + ":a.jar:b/*:"), said);
         assertTrue(said.endsWith("dev.hypha.cli.Main job submit job.yaml\n"), said);
     }
 

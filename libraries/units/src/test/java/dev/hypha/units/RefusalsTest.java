@@ -233,7 +233,7 @@ class RefusalsTest {
     @Test
     void aTrustedKeyThatIsNoPublicKeyStopsTheStart() throws IOException {
         Path file = Files.writeString(folder.resolve("node.yaml"), "units: {trusted-keys: [deploy.key]}");
-        assertHas(
+        Nodes.assertHas(
                 assertThrows(ConfigException.class, () -> ClusterConfig.load(file, Map.of()))
                         .getMessage(),
                 "units.trusted-keys",
