@@ -103,7 +103,13 @@ public final class CoordinationService implements NodeService, Supplier<Coordina
         claims = new Claims(exchange.self(), node.metrics());
         bus = new NodeBus(node, exchange, background);
         view = new CoordinationView(
-                new CoordinationView.Shared(node.runtime(), directory, claims, background, bus::ready),
+                new CoordinationView.Shared(
+                        exchange.self(),
+                        () -> node.runtime().nodes(),
+                        () -> directory.survey().values(),
+                        claims,
+                        background,
+                        bus::ready),
                 new Requester(router, settings.proposalTimeout(), Optional.empty()));
     }
 

@@ -1,7 +1,7 @@
 package dev.hypha.coordination.internal.client;
 
-import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.Coordination;
@@ -21,7 +21,6 @@ import dev.hypha.coordination.WriteId;
 import dev.hypha.coordination.internal.json.Json;
 import dev.hypha.coordination.internal.net.Background;
 import dev.hypha.coordination.internal.net.BootstrapConfig;
-import dev.hypha.coordination.internal.net.Directory;
 import dev.hypha.coordination.internal.net.Exchange;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.net.Request;
@@ -36,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +58,9 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
 
     /// What all views of a node share.
     public record Shared(
-            DistributedRuntime runtime,
-            Directory directory,
+            NodeId self,
+            Supplier<List<NodeInfo>> nodes,
+            Supplier<Collection<CompletableFuture<Reply>>> survey,
             Claims claims,
             Background background,
             Supplier<EventBus> bus) {}
@@ -163,10 +164,7 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
     @Override
     public Subscription stand(String name, Duration ttl, Work work) {
         Command unusedButChecked = new Command.Acquire(
-                new Command.Claim(name, 0),
-                ttl,
-                new Command.Owner(node.runtime().self().id(), Optional.empty()),
-                true);
+                new Command.Claim(name, 0), ttl, new Command.Owner(node.self(), Optional.empty()), true);
         return node.background().repeat("the candidacy for '" + name + "'", () -> {
             try (Hold hold = lock(name, ttl, ChronoUnit.FOREVER.getDuration())) {
                 hold.onLost(Thread.currentThread()::interrupt);
@@ -199,12 +197,12 @@ public record CoordinationView(Shared node, Requester requester) implements Coor
 
     @Override
     public Topology topology() throws InterruptedException {
-        return Topologies.of(node.runtime().nodes(), reports());
+        return Topologies.of(node.nodes().get(), reports());
     }
 
     private List<Reply.Report> reports() throws InterruptedException {
         List<Reply.Report> reports = new ArrayList<>();
-        for (CompletableFuture<Reply> each : node.directory().survey().values()) {
+        for (CompletableFuture<Reply> each : node.survey().get()) {
             Reply reply = Exchange.await(each);
             if (reply instanceof Reply.Report report) {
                 reports.add(report);

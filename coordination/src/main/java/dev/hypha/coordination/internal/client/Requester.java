@@ -21,14 +21,14 @@ import java.util.stream.IntStream;
 /// Makes blocking requests for one view of the coordination, and turns refusals into exceptions.
 ///
 /// @param observer receives the course of proposals
-public record Requester(Router router, Duration timeout, Optional<Consumer<ProposalEvent>> observer) {
+public record Requester(Routes router, Duration timeout, Optional<Consumer<ProposalEvent>> observer) {
 
     Result propose(Command command) throws InterruptedException {
         checkInterrupt();
         observer.ifPresent(it -> it.accept(new ProposalEvent.Proposed(command.space())));
         Reply.Decided decided = (Reply.Decided) await(router.propose(command, observer.isPresent(), timeout));
         observer.ifPresent(it -> report(decided, it));
-        return accepted(decided);
+        return possible(decided);
     }
 
     private static void report(Reply.Decided decided, Consumer<ProposalEvent> observer) {
@@ -43,7 +43,7 @@ public record Requester(Router router, Duration timeout, Optional<Consumer<Propo
 
     Result read(Query query, Reads reads) throws InterruptedException {
         checkInterrupt();
-        return accepted(await(router.read(query, reads, timeout)));
+        return possible(await(router.read(query, reads, timeout)));
     }
 
     /// Sends an operator's order to the leader of one group.
@@ -66,6 +66,13 @@ public record Requester(Router router, Duration timeout, Optional<Consumer<Propo
             replies.add(await(each));
         }
         return replies;
+    }
+
+    private Result possible(Reply reply) {
+        if (((Reply.Decided) reply).result() instanceof Result.NotPossible(String message)) {
+            throw router.notPossible(message);
+        }
+        return accepted(reply);
     }
 
     static Result accepted(Reply reply) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A request that is not answered quickly is also sent to another member, because its leader may be paused. The first
 /// final reply to any attempt counts.
-public final class Router {
+public final class Router implements Routes {
     private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
 
     /// Longer than a replica keeps a query that waits.
@@ -82,6 +82,7 @@ public final class Router {
         }
     }
 
+    @Override
     public CompletableFuture<Reply> propose(Command command, boolean votes, Duration timeout) {
         return send(
                 groups -> Spaces.groupOf(command.space(), groups),
@@ -89,6 +90,7 @@ public final class Router {
                 timeout);
     }
 
+    @Override
     public CompletableFuture<Reply> read(Query query, Reads reads, Duration timeout) {
         return send(groups -> Spaces.groupOf(query.space(), groups), new Request.Read(query, reads), timeout);
     }
@@ -96,6 +98,7 @@ public final class Router {
     /// Sends a request. The reply is never a [Reply.Retry]. Cancelling it ends the repetitions.
     ///
     /// @param group chooses the group, given their number
+    @Override
     public CompletableFuture<Reply> send(IntUnaryOperator group, Request.Action action, Duration timeout) {
         if (inMemory != null && !closed) {
             return inMemory.apply(action);
@@ -109,7 +112,8 @@ public final class Router {
 
     /// Completes when the proposals that are now under way have ended. The group then refuses them if they arrive after
     /// a proposal that is sent from there on, because that one tells it that nobody waits for them.
-    CompletableFuture<?> afterEarlierProposals() {
+    @Override
+    public CompletableFuture<?> afterEarlierProposals() {
         return Exchange.all(pendingRequests.stream()
                 .filter(pending -> pending.proposes)
                 .map(pending -> pending.ended)
@@ -117,7 +121,8 @@ public final class Router {
     }
 
     /// The number of groups. It is known once a request was answered.
-    int groups() {
+    @Override
+    public int groups() {
         return Math.max(1, directory.groups());
     }
 

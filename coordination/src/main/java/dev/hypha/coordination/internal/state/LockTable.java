@@ -41,11 +41,16 @@ public final class LockTable {
     public record Image(long lastToken, List<Lease> leases) {}
 
     /// Creates a table that reports each claim that is granted or removed, and the token of each hold that ends.
-    LockTable(Image image, Consumer<Claim> settled, LongConsumer holdEnded) {
+    public LockTable(Image image, Consumer<Claim> settled, LongConsumer holdEnded) {
         this.holdEnded = holdEnded;
         this.settled = settled;
         this.lastToken = image.lastToken();
         image.leases().forEach(this::put);
+    }
+
+    /// The token of the latest hold.
+    public long lastToken() {
+        return lastToken;
     }
 
     Image image() {
@@ -56,7 +61,7 @@ public final class LockTable {
                         .toList());
     }
 
-    Result acquire(Command.Acquire request, long now) {
+    public Result acquire(Command.Acquire request, long now) {
         @Nullable Lease holder = first(request.claim().lock());
         if (holder != null && !request.queue()) {
             return new Result.Behind(holder.request().owner());
@@ -83,7 +88,7 @@ public final class LockTable {
         return status(claim);
     }
 
-    Result renewFor(Claim claim, Duration ttl, long now) {
+    public Result renewFor(Claim claim, Duration ttl, long now) {
         @Nullable Lease lease = find(claim);
         if (lease != null) {
             Command.Acquire request = new Command.Acquire(
@@ -93,7 +98,7 @@ public final class LockTable {
         return status(claim);
     }
 
-    Result revoke(String lock, long token, long now) {
+    public Result revoke(String lock, long token, long now) {
         @Nullable Lease holder = first(lock);
         return holder != null && holder.token() == token ? release(holder.claim(), now) : Result.GONE;
     }
@@ -102,7 +107,7 @@ public final class LockTable {
         lastToken = Math.max(lastToken, floor);
     }
 
-    Result release(Claim claim, long now) {
+    public Result release(Claim claim, long now) {
         @Nullable Lease lease = find(claim);
         if (lease != null) {
             remove(lease);
@@ -126,7 +131,7 @@ public final class LockTable {
         return byExpiry.isEmpty() ? Long.MAX_VALUE : byExpiry.first().expiry();
     }
 
-    Result status(Claim claim) {
+    public Result status(Claim claim) {
         @Nullable Lease holder = first(claim.lock());
         if (holder == null || find(claim) == null) {
             return Result.GONE;
@@ -136,18 +141,18 @@ public final class LockTable {
                 : new Result.Behind(holder.request().owner());
     }
 
-    boolean isHeld(String lock, long token) {
+    public boolean isHeld(String lock, long token) {
         @Nullable Lease holder = first(lock);
         return holder != null && holder.token() == token;
     }
 
-    List<LockInfo> list(long now) {
+    public List<LockInfo> list(long now) {
         return queues.keySet().stream()
                 .flatMap(lock -> describe(lock, now).stream())
                 .toList();
     }
 
-    Optional<LockInfo> describe(String lock, long now) {
+    public Optional<LockInfo> describe(String lock, long now) {
         return Optional.ofNullable(queues.get(lock)).map(queue -> {
             List<LockInfo.Claimant> claimants = queue.values().stream()
                     .map(lease -> new LockInfo.Claimant(

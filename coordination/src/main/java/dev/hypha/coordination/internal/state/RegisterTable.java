@@ -78,6 +78,21 @@ public final class RegisterTable {
         });
     }
 
+    /// Creates a table whose owner ends registers and stores changes by itself, as a ledger does.
+    public RegisterTable(Image image) {
+        this(image, new Lifetimes(List.of()), new SkippedRevisions(List.of()), _ -> {});
+    }
+
+    /// The revision of the last write.
+    public long revision() {
+        return revision;
+    }
+
+    /// Writes a register of the table's owner, to which no limit applies.
+    public void put(String name, String key, String json) {
+        store(spaces.computeIfAbsent(name, this::space), new Cell(key, Optional.of(json), ++revision));
+    }
+
     Image image() {
         Map<String, Result.Values> all = new TreeMap<>();
         spaces.forEach(
@@ -85,7 +100,7 @@ public final class RegisterTable {
         return new Image(firstRevision, revision, all);
     }
 
-    Result commit(Command.Transaction transaction, LockTable locks) {
+    public Result commit(Command.Transaction transaction, LockTable locks) {
         Space space = space(transaction.space());
         long growth = 0;
         Result.@Nullable Refused conflict = null;
@@ -137,7 +152,7 @@ public final class RegisterTable {
         return null;
     }
 
-    void delete(String space, String key) {
+    public void delete(String space, String key) {
         store(space(space), new Cell(key, Optional.empty(), ++revision));
     }
 
@@ -180,12 +195,12 @@ public final class RegisterTable {
         return CELL_BYTES + (long) cell.key().length() + cell.json().orElse("").length();
     }
 
-    Result get(String space, String key) {
+    public Result get(String space, String key) {
         @Nullable Cell cell = space(space).cells.get(key);
         return new Result.Values(revision, cell == null ? List.of() : List.of(cell));
     }
 
-    Result.Values range(String space, String prefix) {
+    public Result.Values range(String space, String prefix) {
         List<Cell> cells = new ArrayList<>();
         for (Cell cell : space(space).cells.tailMap(prefix).values()) {
             if (!cell.key().startsWith(prefix)) {
@@ -204,14 +219,14 @@ public final class RegisterTable {
                         .toList());
     }
 
-    Result usage() {
+    public Result usage() {
         return new Result.Usages(spaces.values().stream()
                 .filter(space -> !space.cells.isEmpty())
                 .map(space -> new Result.Size(space.name, space.cells.size(), space.bytes))
                 .toList());
     }
 
-    Result changes(Query.ChangesAfter query) {
+    public Result changes(Query.ChangesAfter query) {
         Space space = space(query.space());
         if (query.revision() < space.knownAfter || skippedRevisions.contains(query.revision())) {
             return range(query.space(), query.prefix());

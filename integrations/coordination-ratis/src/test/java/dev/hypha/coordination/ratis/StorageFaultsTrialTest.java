@@ -106,7 +106,7 @@ class StorageFaultsTrialTest extends ThreeProcesses {
     @Test
     void logStaysBounded() throws Exception {
         String leader = leader();
-        Router router = ((CoordinationView) client).requester().router();
+        Router router = (Router) ((CoordinationView) client).requester().router();
         Command.Claim claim = new Command.Claim("renewed/with-a-name-of-usual-length", 1);
         router.propose(
                         new Command.Acquire(

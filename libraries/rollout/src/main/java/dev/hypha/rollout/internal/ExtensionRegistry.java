@@ -11,12 +11,14 @@ import dev.hypha.rollout.spi.Stage;
 import dev.hypha.rollout.spi.Step;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.text.Options;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /// The parts of one driver by name, beginning with the built-in ones. Not changed after the driver has started.
@@ -26,6 +28,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
     private final Map<String, Function<Options, List<Stage>>> factories = new TreeMap<>();
     private final Map<String, ConfigurationStore> stores = new TreeMap<>();
     private final UnitSteps units;
+    private final AllowList allowed;
     private final Http http = new Http();
 
     /// Registers the built-in parts.
@@ -36,6 +39,7 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
                 ? cluster.functions()
                 : Catalogues.found().functions();
         units = new UnitSteps(runtime);
+        this.allowed = allowed;
         step("set-configuration", options -> SetConfiguration.of(options, stores, allowed));
         step("call", options -> new CallFunction(options, runtime, functions, allowed));
         step("replace-nodes", options -> new ReplaceNodes(options, runtime, allowed));
@@ -69,6 +73,17 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
     public ExtensionRegistry stages(String type, Function<Options, List<Stage>> factory) {
         factories.put(type, factory);
         return this;
+    }
+
+    @Override
+    public Callable<Optional<byte[]>> document(Options options, String key) {
+        Optional<URI> address = allowed.address(options, key, options.text(key));
+        if (address.isPresent() && stores.get(address.get().getScheme()) instanceof ConfigurationStore store) {
+            return () -> store.read(address.get());
+        }
+        address.ifPresent(
+                uri -> options.problem(key, "must begin with one of " + stores.keySet() + ", was '" + uri + "'"));
+        return Optional::empty;
     }
 
     public Step createStep(String type, Options options) {

@@ -2,6 +2,8 @@ package dev.hypha.rollout.spi;
 
 import dev.hypha.text.Options;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /// Adds parts to the drivers of rollouts. Give it to the builder of a driver, or list it in
@@ -44,5 +46,16 @@ public interface RolloutExtension {
         /// @param factory returns the stages; `${...}` in its options is replaced later, for each tenant
         /// @return this
         Registry stages(String type, Function<Options, List<Stage>> factory);
+
+        /// Lets a step read a document that one of its options names, within `rollout.allow`. Call it in the step's
+        /// factory.
+        ///
+        /// @param options those of the step, which get a problem if the address is not allowed
+        /// @param key the option with a path, or an address of one of the stores
+        /// @return reads the document at each call; empty if it does not exist
+        default Callable<Optional<byte[]>> document(Options options, String key) {
+            options.problem(key, "names a document, which a step of a unit cannot read through the driver");
+            return Optional::empty;
+        }
     }
 }
