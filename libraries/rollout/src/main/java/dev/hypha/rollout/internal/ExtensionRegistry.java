@@ -78,8 +78,9 @@ public final class ExtensionRegistry implements RolloutExtension.Registry, AutoC
     @Override
     public Callable<Optional<byte[]>> document(Options options, String key) {
         Optional<URI> address = allowed.address(options, key, options.text(key));
-        if (address.isPresent() && stores.get(address.get().getScheme()) instanceof ConfigurationStore store) {
-            return () -> store.read(address.get());
+        Optional<ConfigurationStore> store = address.map(uri -> stores.get(uri.getScheme()));
+        if (store.isPresent()) {
+            return () -> store.get().read(address.orElseThrow());
         }
         address.ifPresent(
                 uri -> options.problem(key, "must begin with one of " + stores.keySet() + ", was '" + uri + "'"));

@@ -1,0 +1,86 @@
+package dev.hypha.ledger.hiero;
+
+import static dev.hypha.ledger.Steps.assertRefused;
+import static dev.hypha.ledger.Steps.carry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.coordination.Condition;
+import dev.hypha.coordination.Registers;
+import dev.hypha.ledger.Founding;
+import dev.hypha.ledger.Motion;
+import dev.hypha.ledger.Receipt;
+import dev.hypha.ledger.Steps;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The one test on four real members that every build runs.
+@Timeout(400)
+class HieroEngineTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    @Test
+    void threeOfFourApproveAReleaseWhileTheFourthLiesAndItsReceiptOutlivesThem() throws Exception {
+        Receipt receipt;
+        Founding founding;
+        try (HieroMembers members = new HieroMembers(folder, "partners").started()) {
+            founding = members.founding();
+            members.lie(
+                    "d", List.of(Steps.command(Steps.put("releases", "v7", "\"bad\"", Condition.always())), new byte[] {
+                        1, 2, 3
+                    }));
+            Registers<String> releases = members.of("a").registers("releases", String.class);
+            carry(members, new Motion.Commit(List.of(releases.putting("v7", "good", Condition.absent()))));
+            assertListensOnlyWhereItWasTold(members);
+            receipt = members.of("b").receipt("releases", "v7");
+        }
+        assertEquals("\"good\"", receipt.value());
+        assertEquals(0, receipt.verify(founding).number());
+        assertRefused(
+                "has not signed",
+                () -> Receipt.parse(receipt.toJson().replace("good", "evil")).verify(founding));
+    }
+
+    /// Reads the member's own sockets from Linux; elsewhere it checks nothing.
+    private static void assertListensOnlyWhereItWasTold(HieroMembers members) throws IOException {
+        Path process = Path.of("/proc/" + members.pid("a"));
+        if (!Files.exists(process)) {
+            return;
+        }
+        Set<String> own = new HashSet<>();
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(process.resolve("fd"))) {
+            for (Path each : descriptors) {
+                try {
+                    own.add(Files.readSymbolicLink(each).toString());
+                } catch (NoSuchFileException e) {
+                    // It was closed meanwhile.
+                }
+            }
+        }
+        Set<String> listening = new HashSet<>();
+        for (String table : List.of("tcp", "tcp6", "udp", "udp6")) {
+            Path file = process.resolve("net/" + table);
+            (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
+                    .stream()
+                            .map(line -> line.strip().split(" +"))
+                            .filter(row -> own.contains("socket:[" + row[9] + "]")
+                                    && (row[3].equals("0A") || table.startsWith("udp")))
+                            .forEach(row -> listening.add(row[1].replace("0000000000000000FFFF0000", "")));
+        }
+        assertEquals(
+                Set.of(
+                        "0100007F:%04X".formatted(members.member("a").port()),
+                        "0100007F:%04X".formatted(members.clusterPort("a"))),
+                listening);
+    }
+}

@@ -1,0 +1,2 @@
+;; A rule that never decides.
+(module (func (export "check") (loop $again (br $again))))
