@@ -147,9 +147,10 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
         platform.getNotificationEngine().register(IssListener.class, this::disagreed);
         handler = Optional.of(rounds);
         signed.follow(
-                Objects.requireNonNull(parts.getBuildingBlocks()
-                        .getLatestCompleteStateReference()
-                        .get())::get,
+                () -> Objects.requireNonNull(parts.getBuildingBlocks()
+                                .getLatestCompleteStateReference()
+                                .get())
+                        .get(),
                 round -> {
                     boolean own = !rounds.isReplaced();
                     if (own) {
