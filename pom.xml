@@ -64,6 +64,8 @@
     <module>libraries/rollout-console</module>
     <module>libraries/durable-console</module>
     <module>libraries/units-console</module>
+    <module>libraries/ledger</module>
+    <module>libraries/ledger-console</module>
     <module>libraries/stream</module>
     <module>fuzz</module>
     <module>libraries/stream-rocksdb</module>
@@ -73,9 +75,11 @@
     <module>integrations/stream-protobuf</module>
     <module>integrations/stream-jdbc</module>
     <module>cli</module>
+    <module>integrations/ledger-hiero</module>
     <module>samples</module>
     <module>system-tests</module>
     <module>distribution</module>
+    <module>distribution/ledger-hiero</module>
     <module>bench</module>
     <module>compatibility</module>
     <module>bom</module>
@@ -133,6 +137,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <hiero.version>0.76.1</hiero.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -526,6 +531,10 @@
                 <packages>dev.hypha.blobs</packages>
               </group>
               <group>
+                <title>Ledgers</title>
+                <packages>dev.hypha.ledger:dev.hypha.ledger.host:dev.hypha.ledger.hiero</packages>
+              </group>
+              <group>
                 <title>Rollouts</title>
                 <packages>dev.hypha.rollout</packages>
               </group>
@@ -728,6 +737,7 @@
     <profile>
       <id>peers</id>
       <modules>
+        <module>bench/ledger</module>
         <module>bench/peers</module>
       </modules>
     </profile>

@@ -218,6 +218,21 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>ledger</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>ledger-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>ledger-hiero</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>units-console</artifactId>
         <version>${project.version}</version>
       </dependency>

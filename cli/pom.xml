@@ -174,6 +174,16 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>ledger</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>ledger-console</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>stream</artifactId>
       <version>${project.version}</version>
     </dependency>

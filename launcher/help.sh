@@ -169,6 +169,7 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
               sessions or count-one-file
   nexmark [NUMBER...]
               the queries 1 to 9 of NEXMark, against Flink
+  ledger      signed writes of four members, against bare Hiero
   kafka       a stream over a topic, against bare consumers
   stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events
   graphs [GRAPH...]

@@ -6,6 +6,7 @@ import dev.hypha.cli.internal.console.ConsoleGroup;
 import dev.hypha.cli.internal.coordination.CoordinationGroup;
 import dev.hypha.cli.internal.durable.DurableGroup;
 import dev.hypha.cli.internal.job.JobGroup;
+import dev.hypha.cli.internal.ledger.LedgerGroup;
 import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
 import dev.hypha.cli.internal.policy.PolicyGroup;
@@ -35,7 +36,8 @@ public final class Main {
             new UnitGroup(),
             new JobGroup(),
             new PlanGroup(),
-            new CoordinationGroup());
+            new CoordinationGroup(),
+            new LedgerGroup());
 
     private Main() {}
 

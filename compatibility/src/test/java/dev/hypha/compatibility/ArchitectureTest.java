@@ -58,7 +58,11 @@ class ArchitectureTest {
             observability.internal.GlobalTelemetry: spring-boot-starter
 
             # The contract of consensus engines applies commands to the real state machine.
-            coordination.internal.state: testkit-cluster
+            coordination.internal.state: testkit-cluster ledger
+            # A ledger has the registers and locks of a cluster, on another log.
+            coordination.internal.client: ledger
+            coordination.internal.json: ledger
+            coordination.internal.net: ledger
             """;
 
     /// A package, and those on which it depends although they depend on it. In most of these cycles, public types

@@ -46,6 +46,8 @@ class ExamplesTest {
                                     "dev.hypha.graph",
                                     "dev.hypha.graph.JobSpec",
                                     "dev.hypha.graph.algorithms",
+                                    "dev.hypha.ledger",
+                                    "dev.hypha.ledger.host",
                                     "dev.hypha.local",
                                     "dev.hypha.observability",
                                     "dev.hypha.observability.micrometer",

@@ -84,7 +84,9 @@ final class Licenses {
                     .sorted()
                     .toList();
         }
-        StringBuilder page = new StringBuilder(HEAD);
+        // An add-on has no console.
+        StringBuilder page = new StringBuilder(
+                Files.exists(folder.resolve("console.txt")) ? HEAD : HEAD.replaceFirst("The web console.*\n", ""));
         for (String jar : jars) {
             Library library = libraries.stream()
                     .filter(each -> each.isIn(jar))

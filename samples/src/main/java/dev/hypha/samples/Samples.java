@@ -2,6 +2,7 @@ package dev.hypha.samples;
 
 import dev.hypha.samples.billing.BillingSample;
 import dev.hypha.samples.durable.DurableSample;
+import dev.hypha.samples.ledger.LedgerSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
 import dev.hypha.samples.stream.Auctions;
@@ -30,6 +31,7 @@ public final class Samples {
                     "rollout",
                     "a change goes to four tenants in waves, fails, and is rolled back",
                     RolloutSample::main),
+            new Sample("ledger", "three of four companies approve a release while the fourth lies", LedgerSample::main),
             new Sample(
                     "stream",
                     "three workers count growing files exactly once, and one is killed twice",

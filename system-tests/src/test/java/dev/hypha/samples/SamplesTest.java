@@ -104,6 +104,11 @@ class SamplesTest {
     }
 
     @Test
+    void releaseOfTheLedgerIsRolledOutOnlyWithItsTrueReceipt() throws Exception {
+        var _ = SampleJvms.start(Samples.class, "ledger", "--in-memory").endsWith(0); // it checks its results
+    }
+
+    @Test
     void wordCountAddsUpTheFiles(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.txt"), "To be, or not to be");
         Files.writeString(directory.resolve("b.txt"), "that is the question: to");
