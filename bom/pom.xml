@@ -223,6 +223,21 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>sql-duckdb</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>sql-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>durable</artifactId>
         <version>${project.version}</version>
       </dependency>

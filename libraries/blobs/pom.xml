@@ -26,6 +26,13 @@
       <artifactId>runtime-core</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For its tables, which only programs with SQL load. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>sql</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>runtime-local</artifactId>

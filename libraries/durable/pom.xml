@@ -47,6 +47,13 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
     </dependency>
+    <!-- For its tables, which only programs with SQL load. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>sql</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>annotations</artifactId>

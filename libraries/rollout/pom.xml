@@ -37,6 +37,13 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- For its tables, which only programs with SQL load. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>sql</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>testkit</artifactId>

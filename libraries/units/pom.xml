@@ -35,6 +35,13 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- For its tables, which only programs with SQL load. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>sql</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
       <artifactId>runtime-local</artifactId>

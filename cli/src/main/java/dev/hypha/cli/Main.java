@@ -9,6 +9,7 @@ import dev.hypha.cli.internal.job.JobGroup;
 import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
 import dev.hypha.cli.internal.policy.PolicyGroup;
+import dev.hypha.cli.internal.sql.SqlGroup;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
 import dev.hypha.cli.internal.support.Surroundings;
@@ -26,6 +27,7 @@ public final class Main {
     static final List<CommandGroup> GROUPS = List.of(
             new NodeGroup(() -> LogSetup.LOG),
             new TaskGroup(),
+            new SqlGroup(),
             new ConsoleGroup(),
             new CaGroup(),
             new CertGroup(),

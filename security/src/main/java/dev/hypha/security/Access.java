@@ -14,6 +14,10 @@ public record Access(Permission permission, Identity caller, String function, Ta
     /// asked while the function is not known yet; the access to the function itself is checked afterwards.
     public static final String SOME_FUNCTION = "";
 
+    /// The beginning of the names by which policies grant tables of files, as in `dev.hypha.table.sales`. A rule allows
+    /// a table only by its whole name: whoever may call all functions may not therefore read all files.
+    public static final String TABLE_PREFIX = "dev.hypha.table.";
+
     /// Describes the action as text that fits after "may" or "may not".
     ///
     /// @return such as `call shop.Orders.total`

@@ -3,7 +3,6 @@ package dev.hypha.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +66,8 @@ public final class TextRows implements AutoCloseable {
     /// @throws IOException if it cannot be read
     /// @throws TextException if it is not a text, or ambiguous
     public static TextRows open(Path file, TextFormat format) throws IOException {
-        InputStream in = Files.newInputStream(file);
+        InputStream in = TextInput.open(file, format);
         try {
-            in = TextEncoding.utf8(file, Packing.unpack(file, in), format.encoding());
             return new TextRows(file, format, in);
         } catch (CharacterCodingException e) {
             in.close();
@@ -93,6 +91,13 @@ public final class TextRows implements AutoCloseable {
     /// @return the text
     public String opening() {
         return opening;
+    }
+
+    /// The separator of the rows.
+    ///
+    /// @return as the format says, or as the first rows show
+    public Separator separator() {
+        return separator;
     }
 
     /// The names of the columns.
@@ -180,6 +185,14 @@ public final class TextRows implements AutoCloseable {
     /// @return true also for empty quotes
     public boolean isEmpty(int field) {
         return field >= row.size() || row.begin(field) == row.end(field);
+    }
+
+    /// Whether a field is in quotes, which tells an empty text from no value.
+    ///
+    /// @param field from 0
+    /// @return false if there is no such field
+    public boolean isQuoted(int field) {
+        return field < row.size() && row.isQuoted(field);
     }
 
     /// Whether a field begins with a character, and has no quotes.

@@ -74,6 +74,9 @@ public record Rule(
     /// Whether the rule applies to a function. For [Access#SOME_FUNCTION], a rule that allows one function
     /// applies, but a rule that denies one does not.
     private boolean concerns(String function) {
+        if (effect == Effect.ALLOW && function.startsWith(Access.TABLE_PREFIX)) {
+            return functions.contains(new Glob(function));
+        }
         return function.equals(Access.SOME_FUNCTION) ? effect == Effect.ALLOW : matchesAny(functions, function);
     }
 

@@ -34,6 +34,11 @@ public abstract class Subcommand extends Help implements Callable<Integer> {
         return spec().commandLine().getErr();
     }
 
+    /// Whether an option is on the command line.
+    protected final boolean wasGiven(String option) {
+        return spec().commandLine().getParseResult().hasMatchedOption(option);
+    }
+
     protected final ParameterException wrong(String message) {
         return new ParameterException(spec().commandLine(), message);
     }

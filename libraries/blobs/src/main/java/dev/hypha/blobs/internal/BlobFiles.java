@@ -1,6 +1,7 @@
 package dev.hypha.blobs.internal;
 
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ final class BlobFiles {
             folder = null;
         }
         if (folder == null) {
-            folder = NodeFolder.create(parent);
+            folder = NodeFolder.create(parent, "hypha-blobs-");
         }
         return folder.path();
     }

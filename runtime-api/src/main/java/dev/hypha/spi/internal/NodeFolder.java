@@ -1,4 +1,4 @@
-package dev.hypha.blobs.internal;
+package dev.hypha.spi.internal;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,8 +12,7 @@ import java.util.Set;
 
 /// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
 /// can delete what a killed one has left.
-final class NodeFolder {
-    private static final String PREFIX = "hypha-blobs-";
+public final class NodeFolder {
     private static final String LOCK = "lock";
 
     /// The names of this JVM's folders. Closing any channel to their lock files would release the locks.
@@ -27,15 +26,18 @@ final class NodeFolder {
         this.lock = lock;
     }
 
-    static NodeFolder create(Path parent) throws IOException {
+    /// Creates a folder, and deletes those with the same prefix that no process holds.
+    ///
+    /// @param prefix such as `hypha-blobs-`
+    public static NodeFolder create(Path parent, String prefix) throws IOException {
         synchronized (OWN) {
             if (!Files.isDirectory(parent)) {
                 Files.createDirectories(parent);
             }
-            try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, PREFIX + "*")) {
+            try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, prefix + "*")) {
                 others.forEach(NodeFolder::deleteIfLeft);
             }
-            Path path = Files.createTempDirectory(parent, PREFIX);
+            Path path = Files.createTempDirectory(parent, prefix);
             Path first = path.resolve(LOCK + ".new"); // no other process may find it before it is locked
             FileChannel lock = FileChannel.open(first, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             try {
@@ -67,19 +69,32 @@ final class NodeFolder {
     private static void delete(Path folder) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, file -> !file.endsWith(LOCK))) {
             for (Path each : files) {
-                Files.deleteIfExists(each);
+                deleteTree(each);
             }
         }
         Files.deleteIfExists(folder.resolve(LOCK));
         Files.deleteIfExists(folder);
     }
 
-    Path path() {
+    /// Deletes a file, or a folder with all that it contains. It does not follow links.
+    public static void deleteTree(Path top) throws IOException {
+        if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(top)) {
+                for (Path each : files) {
+                    deleteTree(each);
+                }
+            }
+        }
+        Files.deleteIfExists(top);
+    }
+
+    /// Where the folder is.
+    public Path path() {
         return path;
     }
 
     /// Deletes the folder as far as it can.
-    void close() {
+    public void close() {
         synchronized (OWN) {
             try (lock) {
                 delete(path);

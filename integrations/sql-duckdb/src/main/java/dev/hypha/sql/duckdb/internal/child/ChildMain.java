@@ -1,0 +1,134 @@
+package dev.hypha.sql.duckdb.internal.child;
+
+import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
+import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
+/// Serves the requests of its parent one after the other, and ends as soon as the parent does.
+import dev.hypha.sql.internal.Values;
+import dev.hypha.text.TextFormat;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+public final class ChildMain {
+    private static final Duration PROGRESS_PERIOD = Duration.ofMillis(250);
+
+    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final BlockingQueue<Frame> requests = new LinkedBlockingQueue<>();
+    private final Path folder;
+    private final Database database;
+
+    private ChildMain(Path folder, long memoryBytes, long diskBytes) {
+        this.folder = folder;
+        this.database = new Database(folder.resolve("query").resolve("spill"), memoryBytes, diskBytes, this::send);
+    }
+
+    /// @param arguments its folder, and the bytes of memory and of disk that DuckDB may use
+    public static void main(String[] arguments) throws InterruptedException, SQLException {
+        System.setOut(System.err); // the standard output has only frames
+        ChildMain child =
+                new ChildMain(Path.of(arguments[0]), Long.parseLong(arguments[1]), Long.parseLong(arguments[2]));
+        Thread.ofPlatform().daemon().start(child::receive);
+        volunteerForOomKiller();
+        child.database.reset();
+        Thread.ofPlatform().daemon().start(child::reportProgress);
+        while (true) {
+            child.serve(child.requests.take());
+        }
+    }
+
+    private static void volunteerForOomKiller() {
+        try {
+            Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
+        } catch (IOException e) {
+            // Only Linux has it, and the parent watches the memory in any case.
+        }
+    }
+
+    private void receive() {
+        try {
+            DataInputStream in = new DataInputStream(System.in);
+            while (true) {
+                requests.add(Frames.read(in));
+            }
+        } catch (IOException e) {
+            end();
+        }
+    }
+
+    /// Halts, because a query may run on in native code that nothing interrupts.
+    private void end() {
+        try {
+            NodeFolder.deleteTree(folder);
+        } catch (IOException e) {
+            // The next parent deletes what is left.
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private void reportProgress() {
+        try {
+            while (true) {
+                Thread.sleep(PROGRESS_PERIOD);
+                database.percentDone().ifPresent(percent -> send(Kind.PROGRESS, List.of(percent)));
+            }
+        } catch (InterruptedException e) {
+            // Nobody interrupts it.
+        }
+    }
+
+    private void serve(Frame request) throws SQLException {
+        if (request.kind() == Kind.RESET) {
+            database.reset();
+            return;
+        }
+        try {
+            boolean truncated = false;
+            switch (request.kind()) {
+                case RUN -> truncated = database.run(request.text(0), request.list(1), request.number(2));
+                case APPEND -> database.append(request.text(0), request.bytes(1));
+                case CLEAN -> send(Kind.ROWS, List.of(clean(request)));
+                default -> throw new IllegalStateException(request.kind() + " is no request");
+            }
+            send(Kind.DONE, List.of(truncated));
+        } catch (SQLException | IOException | RuntimeException e) {
+            send(Kind.ERROR, Errors.describe(e));
+        }
+    }
+
+    private static byte[] clean(Frame request) throws IOException {
+        TextFormat format = TextFormat.OPEN;
+        for (Iterator<String> options = request.texts(1).iterator(); options.hasNext(); ) {
+            format = format.with(options.next(), options.next());
+        }
+        ByteArrayOutputStream rows = new ByteArrayOutputStream();
+        try (CleanRows clean = new CleanRows(Path.of(request.text(3)))) {
+            for (String file : request.texts(0)) {
+                for (FileColumn each : TextFileReader.copy(Path.of(file), format, request.texts(2), clean)) {
+                    rows.write(Values.bytesOf(each.asRow()));
+                }
+            }
+        }
+        return rows.toByteArray();
+    }
+
+    private synchronized void send(Kind kind, List<? extends @Nullable Object> parts) {
+        try {
+            Frames.write(out, kind, parts);
+        } catch (IOException e) {
+            end();
+        }
+    }
+}

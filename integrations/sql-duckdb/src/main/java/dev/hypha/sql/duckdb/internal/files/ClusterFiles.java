@@ -1,0 +1,176 @@
+package dev.hypha.sql.duckdb.internal.files;
+
+import dev.hypha.Failure;
+import dev.hypha.NodeId;
+import dev.hypha.cluster.Answers;
+import dev.hypha.spi.Catalogue;
+import dev.hypha.sql.SqlException;
+import dev.hypha.sql.internal.Deadline;
+import dev.hypha.sql.internal.QueryCalls;
+import dev.hypha.sql.internal.ReportDraft;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds out which workers have the files of a table, and which columns these have. For one query; not thread safe.
+public final class ClusterFiles {
+    private final QueryCalls calls;
+    private final ReportDraft report;
+    private final Map<NodeId, FileFunctions.Listing> listings = new TreeMap<>();
+    private final Map<NodeId, Failure> unanswered = new TreeMap<>();
+
+    /// A table of files on workers.
+    ///
+    /// @param holders the workers whose rows it has
+    /// @param spares workers with the same files as the only holder
+    public record Spread(String name, List<TableColumn> columns, List<NodeId> holders, List<NodeId> spares) {}
+
+    private ClusterFiles(QueryCalls calls, ReportDraft report) {
+        this.calls = calls;
+        this.report = report;
+    }
+
+    /// Asks all workers for their tables.
+    ///
+    /// @param wanted the names in the query
+    public static ClusterFiles list(QueryCalls calls, ReportDraft report, Collection<String> wanted)
+            throws InterruptedException {
+        ClusterFiles files = new ClusterFiles(calls, report);
+        Collection<NodeId> next = calls.workers();
+        while (!next.isEmpty()) {
+            Answers<FileFunctions.Listing> answers =
+                    calls.ask(next, _ -> FileFunctionsCalls.files(List.copyOf(wanted)), calls.patience());
+            files.listings.putAll(answers.answered());
+            files.unanswered.putAll(answers.unanswered());
+            next = answers.answered().values().stream()
+                    .flatMap(listing -> listing.workers().stream())
+                    .filter(node -> !files.listings.containsKey(node) && !files.unanswered.containsKey(node))
+                    .collect(Collectors.toSet());
+        }
+        return files;
+    }
+
+    /// The catalogue of the functions that this class calls.
+    public static Catalogue catalogue() {
+        return new FileFunctionsCatalogue();
+    }
+
+    /// The tables that the user may read.
+    public Set<String> names() {
+        return listings.values().stream()
+                .flatMap(each -> each.tables().keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// The workers that have a table, and let the user read it.
+    public List<NodeId> holders(String table) {
+        return listings.entrySet().stream()
+                .filter(each -> each.getValue().tables().containsKey(table))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Whether any holder of a table has all its rows. Holders must agree on that, because rows would otherwise be
+    /// lost or doubled.
+    public boolean isSameOnAll(String table) {
+        Set<Boolean> declared = listings.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.tables().get(table)))
+                .collect(Collectors.toSet());
+        if (declared.size() > 1) {
+            throw SqlException.Kind.FILE.because("only some of " + holders(table) + " have " + table
+                    + " in sql.same-on-all; list it on all of them or on none");
+        }
+        return declared.contains(true);
+    }
+
+    /// Throws if a table that nobody offers is denied, or may be on a worker that has not answered.
+    public void explainAbsence(String table) {
+        listings.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.denied().get(table)))
+                .findFirst()
+                .ifPresent(why -> {
+                    throw QueryCalls.denied(table, why);
+                });
+        listings.forEach((node, listing) -> Stream.ofNullable(listing.absent().get(table))
+                .forEach(path -> {
+                    throw SqlException.Kind.FILE.because("the table " + table + " has no files" + silence()
+                            + ": on node " + node + ", " + path + " does not exist");
+                }));
+        if (listings.isEmpty()) {
+            QueryCalls.requireSome(table, new Answers<>(Map.of(), unanswered));
+        }
+    }
+
+    /// Continues a sentence about a table that no worker has; empty if all have answered.
+    public String silence() {
+        return unanswered.isEmpty() ? "" : " on the nodes that have answered, but " + unanswered.keySet() + " have not";
+    }
+
+    /// Reports the workers that may have rows of a table, and do not give them.
+    public void reportOthers(String table) {
+        unanswered.forEach((node, failure) -> {
+            if (QueryCalls.isUnknown(failure)) {
+                report.note("node " + node
+                        + " has no tables of files: its release is older, or it lacks dev.hypha:sql-duckdb");
+            } else {
+                report.missing(table, node, failure.message());
+            }
+        });
+        listings.forEach((node, listing) ->
+                Stream.ofNullable(listing.denied().get(table)).forEach(why -> report.missing(table, node, why)));
+        listings.forEach((node, listing) -> Stream.ofNullable(listing.absent().get(table))
+                .forEach(path -> report.note(
+                        "node " + node + " has no rows of " + table + ": " + path + " does not exist there")));
+    }
+
+    /// Asks the holders of a table for its columns. They read text files that are new to them.
+    public Spread describe(String table) throws InterruptedException {
+        List<NodeId> spares = new ArrayList<>(holders(table));
+        boolean isSame = isSameOnAll(table);
+        Answers<FileFunctions.Description> answers;
+        do {
+            List<NodeId> asked = List.copyOf(isSame ? spares.subList(0, 1) : spares);
+            spares.removeAll(asked);
+            answers = calls.ask(asked, _ -> FileFunctionsCalls.columns(table), timeForWork(calls.deadline()));
+        } while (answers.answered().isEmpty() && !spares.isEmpty());
+        answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
+        report.requireSome(table, !answers.answered().isEmpty());
+        answers.answered().forEach((node, description) -> {
+            description.refusal().ifPresent(refusal -> {
+                throw refusal.from(node);
+            });
+            description.notes().forEach(note -> report.note("on node " + node + ": " + note));
+        });
+        List<TableColumn> columns =
+                TableColumn.union(answers.answered().values().stream().map(FileFunctions.Description::columns));
+        if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
+            throw SqlException.Kind.FILE.because(
+                    "a type of " + table + " has a semicolon, which could end a statement; rename that field");
+        }
+        answers.answered().forEach((node, description) -> {
+            Set<String> own =
+                    description.columns().stream().map(TableColumn::key).collect(Collectors.toSet());
+            List<String> lacking = columns.stream()
+                    .filter(each -> !own.contains(each.key()))
+                    .map(TableColumn::name)
+                    .toList();
+            if (!own.isEmpty() && !lacking.isEmpty()) {
+                report.note("the files of " + table + " on node " + node + " lack the columns " + lacking
+                        + ", which are NULL in their rows");
+            }
+        });
+        return new Spread(table, columns, List.copyOf(answers.answered().keySet()), spares);
+    }
+
+    /// Leaves time to answer with the rows of the others, if a worker is too slow.
+    static Duration timeForWork(Deadline deadline) {
+        return deadline.remaining().multipliedBy(4).dividedBy(5).plusMillis(1);
+    }
+}

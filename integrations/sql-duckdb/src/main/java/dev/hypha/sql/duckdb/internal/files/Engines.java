@@ -1,0 +1,112 @@
+package dev.hypha.sql.duckdb.internal.files;
+
+import dev.hypha.DistributedRuntime;
+import dev.hypha.core.NodeService;
+import dev.hypha.core.NodeServices;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.sql.duckdb.internal.process.ChildPool;
+import dev.hypha.sql.internal.SqlLibrary;
+import dev.hypha.sql.internal.SqlSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// What a process has for queries: its children, its tables of files, and their folder. Nothing of it exists before the
+/// first query. Thread safe.
+public final class Engines implements NodeService {
+    private final SqlSettings settings;
+
+    /// A query holds its child while it waits for other nodes. With one pool, two nodes could wait for each other.
+    private final ChildPool forQueries;
+
+    private final ChildPool forFragments;
+    private final LocalTables tables = new LocalTables(this::folder);
+    private final WaitingParts parts = new WaitingParts(this::folder);
+    private @Nullable NodeFolder folder;
+
+    /// Starts the service of each node.
+    public static final class Provider implements NodeService.Provider {
+        /// For [java.util.ServiceLoader].
+        public Provider() {}
+
+        @Override
+        public String name() {
+            return SqlLibrary.SECTION;
+        }
+
+        @Override
+        public NodeService start(NodeServices services) {
+            NodeBridge node = NodeBridge.of(services.runtime());
+            Engines engines = new Engines(SqlSettings.of(node.settings()));
+            node.metrics().provide(SqlLibrary.QUERIES.name(), () -> engines.sum(ChildPool::lent));
+            node.metrics().provide(SqlLibrary.PROCESSES.name(), () -> engines.sum(ChildPool::processes));
+            node.metrics().provide(SqlLibrary.KILLED.name(), () -> engines.sum(ChildPool::killed));
+            return engines;
+        }
+    }
+
+    public Engines(SqlSettings settings) {
+        this.settings = settings;
+        this.forQueries = new ChildPool(settings, this::folder);
+        this.forFragments = new ChildPool(settings, this::folder);
+    }
+
+    /// Returns those of a runtime's node.
+    public static Engines of(DistributedRuntime runtime) {
+        return NodeBridge.of(runtime).service(SqlLibrary.SECTION, Engines.class);
+    }
+
+    private long sum(ToLongFunction<ChildPool> number) {
+        return number.applyAsLong(forQueries) + number.applyAsLong(forFragments);
+    }
+
+    private synchronized Path folder() {
+        try {
+            if (folder == null) {
+                folder = NodeFolder.create(
+                        Files.createDirectories(settings.folder()).toRealPath(), "hypha-sql-");
+            }
+            return folder.path();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public SqlSettings settings() {
+        return settings;
+    }
+
+    public ChildPool forQueries() {
+        return forQueries;
+    }
+
+    ChildPool forFragments() {
+        return forFragments;
+    }
+
+    public LocalTables tables() {
+        return tables;
+    }
+
+    WaitingParts parts() {
+        return parts;
+    }
+
+    @Override
+    public void leave() {}
+
+    @Override
+    public void stop() {
+        forQueries.close();
+        forFragments.close();
+        synchronized (this) {
+            if (folder != null) {
+                folder.close();
+            }
+        }
+    }
+}

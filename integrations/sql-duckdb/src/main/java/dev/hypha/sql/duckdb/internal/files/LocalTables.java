@@ -1,0 +1,165 @@
+package dev.hypha.sql.duckdb.internal.files;
+
+import dev.hypha.sql.FileTable;
+import dev.hypha.sql.SqlException;
+import dev.hypha.sql.duckdb.internal.process.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+/// Opens tables of this machine, and keeps what it has found until their files change. Thread safe.
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+public final class LocalTables {
+    private static final int KEPT_MAX = 100;
+
+    private final Supplier<Path> folder;
+    private final Map<FileTable, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// For each copy of text files, how many queries and slots use it.
+    private final Map<Path, Integer> users = new HashMap<>();
+
+    private static final class Slot {
+        /// Lets one query read the files while others wait for it.
+        final ReentrantLock opening = new ReentrantLock();
+
+        @Nullable
+        OpenTable latest;
+    }
+
+    /// Lends a session that is not restricted yet.
+    @FunctionalInterface
+    public interface Sessions {
+        Session get() throws InterruptedException;
+    }
+
+    /// A table whose copies stay until this is closed.
+    public final class Lease implements AutoCloseable {
+        private final OpenTable table;
+
+        private Lease(OpenTable table) {
+            this.table = table;
+            count(table, 1);
+        }
+
+        public OpenTable table() {
+            return table;
+        }
+
+        @Override
+        public void close() {
+            count(table, -1);
+        }
+    }
+
+    public LocalTables(Supplier<Path> folder) {
+        this.folder = folder;
+    }
+
+    /// @param sessions is asked only if files have changed, and before any lock is taken
+    /// @throws SqlException if a file cannot be read
+    public Lease open(FileTable table, Sessions sessions) throws InterruptedException {
+        try {
+            List<DataFile> files = DataFile.of(table);
+            Slot slot = slotOf(table);
+            Optional<Lease> known = ifUnchanged(slot, files);
+            return known.isPresent() ? known.get() : read(slot, table, files, sessions.get());
+        } catch (NoSuchFileException e) {
+            throw SqlException.Kind.FILE.because(
+                    "the table " + table.name() + " has no files: " + e.getFile() + " does not exist");
+        } catch (IOException | IllegalArgumentException e) { // the second for a wrong pattern or path
+            throw SqlException.Kind.FILE.because(
+                    "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + e);
+        }
+    }
+
+    private Lease read(Slot slot, FileTable table, List<DataFile> files, Session session)
+            throws IOException, InterruptedException {
+        while (!slot.opening.tryLock(session.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
+            // The next round finds that the deadline has passed.
+        }
+        List<Path> made = new ArrayList<>();
+        try {
+            Optional<Lease> known = ifUnchanged(slot, files);
+            if (known.isPresent()) {
+                return known.get();
+            }
+            try (Lease earlier = latest(slot).orElse(null)) {
+                return keep(
+                        slot,
+                        OpenTable.of(
+                                session, table, files, earlier == null ? List.of() : earlier.table.copies(), () -> {
+                                    made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
+                                    return made.getLast();
+                                }));
+            }
+        } finally {
+            slot.opening.unlock();
+            made.forEach(this::deleteIfUnused);
+        }
+    }
+
+    private synchronized Slot slotOf(FileTable table) {
+        Slot slot = slots.computeIfAbsent(table, _ -> new Slot());
+        if (slots.size() > KEPT_MAX) {
+            Slot eldest = slots.remove(slots.keySet().iterator().next());
+            replace(Objects.requireNonNull(eldest), null);
+        }
+        return slot;
+    }
+
+    private synchronized Optional<Lease> latest(Slot slot) {
+        return Optional.ofNullable(slot.latest).map(Lease::new);
+    }
+
+    private synchronized Optional<Lease> ifUnchanged(Slot slot, List<DataFile> files) {
+        return Optional.ofNullable(slot.latest)
+                .filter(table -> table.files().equals(files))
+                .map(Lease::new);
+    }
+
+    private synchronized Lease keep(Slot slot, OpenTable table) {
+        Lease lease = new Lease(table);
+        if (slots.containsValue(slot)) {
+            count(table, 1);
+            replace(slot, table);
+        }
+        return lease;
+    }
+
+    private void replace(Slot slot, @Nullable OpenTable table) {
+        if (slot.latest != null) {
+            count(slot.latest, -1);
+        }
+        slot.latest = table;
+    }
+
+    private synchronized void count(OpenTable table, int change) {
+        for (TextCopy each : table.copies()) {
+            users.merge(each.parquet(), change, Integer::sum);
+            users.remove(each.parquet(), 0);
+            deleteIfUnused(each.parquet());
+        }
+    }
+
+    private synchronized void deleteIfUnused(Path copy) {
+        try {
+            if (!users.containsKey(copy)) {
+                Files.deleteIfExists(copy);
+            }
+        } catch (IOException e) {
+            // It goes with the folder.
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.hypha.sql.duckdb.internal.files;
+
+import dev.hypha.sql.Column;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A column of a table of files.
+///
+/// @param type empty if no row has a value
+/// @param guessed whether the type is neither declared nor from a Parquet file
+public record TableColumn(String name, String type, boolean guessed) {
+    private static final Pattern WHOLE = Pattern.compile("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)");
+    private static final Pattern NUMBER = Pattern.compile(WHOLE + "|FLOAT|DOUBLE|DECIMAL\\(\\d+,(\\d+)\\)");
+    private static final Pattern TIME = Pattern.compile("DATE|TIMESTAMP[A-Z_ ]*");
+
+    /// Returns the columns of the union of some tables, by their names.
+    public static List<TableColumn> union(Stream<List<TableColumn>> tables) {
+        Map<String, TableColumn> all = new LinkedHashMap<>();
+        tables.flatMap(List::stream).forEach(each -> all.merge(each.key(), each, TableColumn::with));
+        return List.copyOf(all.values());
+    }
+
+    String key() {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    /// The column in a query, where one without values is of texts.
+    public Column column() {
+        return new Column(name, type.isEmpty() ? "VARCHAR" : type);
+    }
+
+    static boolean isWhole(String type) {
+        return WHOLE.matcher(type).matches();
+    }
+
+    static boolean isNumber(String type) {
+        return NUMBER.matcher(type).matches();
+    }
+
+    private TableColumn with(TableColumn other) {
+        return new TableColumn(name, common(type, other.type), guessed || other.guessed);
+    }
+
+    private static String common(String one, String other) {
+        if (one.equals(other) || one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() ? other : one;
+        } else if (TIME.matcher(one).matches() && TIME.matcher(other).matches()) {
+            return "TIMESTAMP WITH TIME ZONE";
+        } else if (!isNumber(one) || !isNumber(other)) {
+            return "VARCHAR";
+        } else if (isWhole(one) && isWhole(other)) {
+            return (one + other).matches(".*(HUGEINT|UBIGINT).*") ? "HUGEINT" : "BIGINT";
+        }
+        return (one + other).matches(".*(FLOAT|DOUBLE).*")
+                ? "DOUBLE"
+                : "DECIMAL(38," + Math.max(scale(one), scale(other)) + ")";
+    }
+
+    private static int scale(String type) {
+        return isWhole(type) ? 0 : Integer.parseInt(type.substring(type.indexOf(',') + 1, type.length() - 1));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.hypha.sql.duckdb.internal.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.sql.Column;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the columns of a table that a query may use. If it missed one, the query would fail, because the table then
+/// lacks it.
+final class UsedColumns {
+    private UsedColumns() {}
+
+    static List<Column> of(JsonNode tree, List<ParsedQuery.Reference> references, List<Column> columns) {
+        Set<String> names = new HashSet<>();
+        Trees.all(tree).forEach(node -> {
+            Stream.of("column_names", "using_columns")
+                    .flatMap(field -> node.path(field).valueStream())
+                    .forEach(name -> names.add(Trees.key(name)));
+            JsonNode path = node.path("qualified_name").path("path"); // name.upper() looks like a function of a schema
+            path.valueStream().limit(Math.max(0, path.size() - 1)).forEach(name -> names.add(Trees.key(name)));
+        });
+        return references.stream().anyMatch(each -> takesAll(tree, each))
+                ? columns
+                : columns.stream()
+                        .filter(each -> names.contains(Trees.key(each.name())))
+                        .toList();
+    }
+
+    /// Whether columns are used without their names: by a star, by position, by `NATURAL`, by `PIVOT`, or as a row.
+    private static boolean takesAll(JsonNode tree, ParsedQuery.Reference reference) {
+        JsonNode select = reference.select();
+        boolean starsCount = !isOnlyTestedForRows(tree, select);
+        return Trees.all(select)
+                        .anyMatch(node -> Trees.bareName(node).equals(Optional.of(reference.alias()))
+                                || node.path("relation_name").asText().equalsIgnoreCase(reference.alias()))
+                || Trees.own(select)
+                        .anyMatch(node -> (starsCount && Trees.isOfClass(node, "STAR"))
+                                || Trees.isOfClass(node, "POSITIONAL_REFERENCE")
+                                || Trees.is(node, "PIVOT")
+                                || node.path("ref_type").asText().equals("NATURAL")
+                                || (Trees.is(node, "BASE_TABLE") && Trees.has(node, "column_name_alias")));
+    }
+
+    /// Whether it is the query of `exists (select * from ... where ...)`.
+    private static boolean isOnlyTestedForRows(JsonNode tree, JsonNode select) {
+        JsonNode item = select.path("select_list").path(0);
+        return Trees.own(select).filter(node -> Trees.isOfClass(node, "STAR")).count() == 1
+                && Trees.isOfClass(item, "STAR")
+                && Stream.of("exclude_list", "replace_list", "rename_list", "expr")
+                        .noneMatch(field -> Trees.has(item, field))
+                && Stream.of("modifiers", "group_expressions", "having", "qualify")
+                        .noneMatch(field -> Trees.has(select, field))
+                && Trees.all(tree)
+                        .anyMatch(node -> node.path("subquery_type").asText().equals("EXISTS")
+                                && node.path("subquery").path("node").equals(select));
+    }
+}

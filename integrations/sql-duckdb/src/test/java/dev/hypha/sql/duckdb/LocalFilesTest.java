@@ -1,0 +1,316 @@
+package dev.hypha.sql.duckdb;
+
+import static dev.hypha.sql.duckdb.Queries.assertFails;
+import static dev.hypha.sql.duckdb.Queries.assertHas;
+import static dev.hypha.sql.duckdb.Queries.rows;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.sql.FileTable;
+import dev.hypha.sql.Sql;
+import dev.hypha.sql.SqlException;
+import dev.hypha.sql.SqlException.Kind;
+import dev.hypha.sql.SqlResult;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.zip.GZIPOutputStream;
+/// Queries over files of this machine, without a cluster.
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalFilesTest {
+    private static final String SALES =
+            "Name,Zip,Amount,Day\nMüller,0870,1.5,2026-01-02\n\"Li, \"\"Jo\"\"\",1234,1000.25,2026-01-03\n";
+    private static final String READ = "Müller 0870 1.5 2026-01-02; Li, \"Jo\" 1234 1000.25 2026-01-03";
+
+    private static Sql.Engine engine;
+
+    @TempDir
+    Path folder;
+
+    private int files;
+
+    @BeforeAll
+    static void start() {
+        engine = Sql.startEngine(500_000_000);
+    }
+
+    @AfterAll
+    static void stop() {
+        engine.close();
+    }
+
+    private FileTable table(String name, byte[] content) throws IOException {
+        return FileTable.of("t", Files.write(folder.resolve(files++ + name), content));
+    }
+
+    private FileTable csv(String content) throws IOException {
+        return table(".csv", content.getBytes(UTF_8));
+    }
+
+    private static Sql on(FileTable table) {
+        return engine.local().with(table);
+    }
+
+    @Test
+    void csvAsPeopleSaveItGivesTheSameRows() throws IOException, InterruptedException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write(SALES.getBytes(UTF_8));
+        }
+        String german =
+                "Umsatz 2026;;;\r\n;;;\r\nNAME;ZIP;AMOUNT;DAY;;\r\nMüller;0870;1,5;2026-01-02;;\r\n\"Li, \"\"Jo\"\"\";1234;1.000,25;2026-01-03;;\r\n;;;\r\n";
+        for (FileTable each : List.of(
+                csv(SALES),
+                csv("\uFEFF" + SALES.replace("\n", "\r\n")),
+                csv(SALES.replace("\n", "\r").strip()),
+                csv("Sales\n\n" + SALES.replace(",0", " , 0").replace("1000.25", "\"1,000.25\"") + "\n\n"),
+                csv(german),
+                table(".txt", SALES.replaceAll(",(?! )", "\t").getBytes(StandardCharsets.UTF_16)),
+                table(" it's [1]*.gz", packed.toByteArray()),
+                table(".csv", SALES.getBytes(ISO_8859_1)).withOptions("encoding=windows-1252"))) {
+            assertEquals(READ, rows(on(each), "from t"), each.path());
+        }
+        assertFails(Kind.FILE, on(table(".csv", SALES.getBytes(ISO_8859_1))), "from t", "line 2 of", "'encoding'");
+    }
+
+    @Test
+    void nullAnEmptyTextAndCodesStayWhatTheyAre() throws IOException, InterruptedException {
+        SqlResult result = on(csv("a,b,c,d\n,\"\",0870,+49\nNULL,x,12,7\n")).query("from t");
+        assertEquals(List.of(Arrays.asList(null, "", "0870", "+49"), List.of("NULL", "x", "12", "7")), result.rows());
+        assertHas(result.report().notes(), "guessed");
+        assertEquals("New York; Rome", rows(on(csv("city name\nNew York\nRome\n")), "select \"city name\" from t"));
+    }
+
+    @Test
+    void typesAreGuessedFromAllRows() throws IOException, InterruptedException {
+        Sql sql = on(csv("n,big,at,day,flag,late\n"
+                + "1,9223372036854775807,2026-03-01T10:00:00+01:00,2026-02-28,TRUE,1\n".repeat(30_000)
+                + "\"\",9223372036854775808,2026-03-01 10:00,2026-02-30,false,n/a\n"));
+        assertEquals(
+                "BIGINT; HUGEINT; TIMESTAMP WITH TIME ZONE; VARCHAR; BOOLEAN; VARCHAR",
+                rows(sql, "select type from columns where table_name = 't'"));
+        assertEquals(
+                "30000 2026-03-01T09:00:00Z 2026-03-01T10:00:00Z",
+                rows(sql, "select sum(n), min(\"at\"), max(\"at\") from t"));
+        assertEquals("VARCHAR", rows(on(csv("a,b\n\"1,234\",1\n")), "select typeof(a) from t"));
+    }
+
+    @Test
+    void aBadLineIsNamedWithItsFile() throws IOException {
+        assertFails(Kind.FILE, on(csv("a,b\n1,2\n3\n4,5\n")), "from t", "line 3 of " + folder.toRealPath(), "1 field");
+        assertFails(Kind.FILE, on(csv("a,b\n1,2\n3,\"4\n")), "from t", "line 3 of", "quote");
+        FileTable prices = csv("a;b\n1;2\n1.5;x\n");
+        assertFails(
+                Kind.FILE,
+                on(prices.withColumns("a bigint")),
+                "select sum(a) from t",
+                "line 3 of",
+                "'1.5', which is no BIGINT");
+        assertFails(Kind.FILE, on(prices.withColumns("b decimal(5,2)")), "select b from t", "line 3 of", "'x'");
+        assertFails(
+                Kind.FILE,
+                on(table(".jsonl", "{\"a\":1}\n{\"a\":\n{\"a\":3}\n".getBytes(UTF_8))),
+                "from t",
+                "line 2 of");
+        assertFails(Kind.FILE, on(table(".xlsx", "PK\3\4 and so on".getBytes(UTF_8))), "from t", "Excel");
+        assertFails(Kind.FILE, on(table(".parquet", "PAR1 and no more".getBytes(UTF_8))), "from t", ".parquet");
+        assertFails(Kind.FILE, on(FileTable.of("t", folder.resolve("none"))), "from t", "none does not exist");
+    }
+
+    @Test
+    void declaredColumnsNameThoseOfAGraphJobsResult() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("part-00000"), "1 0.5\n2 Infinity\n");
+        Files.writeString(folder.resolve("part-00001"), "007 1.0E-3\n");
+        Files.writeString(folder.resolve("_SUCCESS"), "done");
+        Files.writeString(Files.createDirectory(folder.resolve(".hypha")).resolve("marker"), "x");
+        FileTable ranks = FileTable.of("t", folder);
+        SqlResult declared = on(ranks.withColumns("id bigint, rank double")).query("select id, rank from t");
+        assertEquals("1 0.5; 2 Infinity; 7 0.001", rows(declared));
+        assertEquals(List.of(), declared.report().notes());
+        assertHas(on(ranks).query("select column2 from t").report().notes(), "no header");
+    }
+
+    @Test
+    void jsonAsPeopleSaveItGivesTheSameRows() throws IOException, InterruptedException {
+        String lines =
+                "{\"id\":9007199254740993,\"zip\":\"0870\",\"user\":{\"name\":\"Jö\"}}\n{\"ID\":2,\"zip\":\"\",\"user\":null}\n";
+        for (FileTable each : List.of(
+                table(".jsonl", lines.getBytes(UTF_8)),
+                table(".log", ("\uFEFF" + lines.replace("\n", "\r\n\r\n")).getBytes(StandardCharsets.UTF_16LE)),
+                table(".json", ("[\n" + lines.replaceFirst("\n", ",\n") + "]").getBytes(UTF_8)))) {
+            assertEquals(
+                    "9007199254740993 0870 Jö; 2  NULL", rows(on(each), "select id, zip, \"user\"->>'name' from t"));
+        }
+    }
+
+    @Test
+    void changedAndNewFilesAreSeen() throws IOException, InterruptedException {
+        Sql sql = on(FileTable.of("t", folder.resolve("*.csv")));
+        Path first = Files.writeString(folder.resolve("1.csv"), "n\n1\n");
+        Files.writeString(folder.resolve("other.txt"), "n\n100\n");
+        assertEquals("1", rows(sql, "select sum(n) from t"));
+        Files.writeString(first, "2\n", StandardOpenOption.APPEND);
+        Files.writeString(folder.resolve("2.csv"), "n;m\n0,5;x\n");
+        assertEquals("3.5", rows(sql, "select sum(n) from t"));
+        Files.delete(first);
+        assertEquals("0.5", rows(sql, "select sum(n) from t"));
+    }
+
+    @Test
+    void onlyOneSelectOverTablesIsAllowed() throws IOException, SQLException, InterruptedException {
+        Path data = Queries.parquet(folder.resolve("data/it[1].parquet"), "select 1 as n");
+        Path secret = Files.writeString(folder.resolve("secret.csv"), "a\n1\n");
+        Sql sql = on(FileTable.of("t", data.getParent()));
+        for (String each : List.of(
+                "copy t to '" + data + "'",
+                "attach '" + data + ".db'",
+                "create table u as from t",
+                "set memory_limit = '9GB'",
+                "install httpfs",
+                "select 1; select 2",
+                "",
+                "with x as (insert into t values (2) returning *) from x",
+                "from '" + secret + "'",
+                "from read_csv('" + secret + "')",
+                "from query('select 1')",
+                "from glob('/*')",
+                "from duckdb_settings()",
+                "from information_schema.tables",
+                "select (select content from read_text('" + secret + "'))",
+                "show databases",
+                "from range((select 1 from query_table('t')))")) {
+            assertFails(Kind.REFUSED, sql, each);
+        }
+        assertFails(Kind.WRONG, sql, "from duckdb_views", "there is no table");
+        assertEquals("1", rows(sql, "with t as (select n from t) select * from t; -- the end"));
+        Files.createSymbolicLink(data.resolveSibling("link.csv"), secret);
+        assertFails(Kind.FILE, sql, "from t", "leads out");
+    }
+
+    @Test
+    void aWrongQueryShowsWhereItIsWrong() {
+        assertFails(Kind.WRONG, engine.local(), "select 'ä',\n  'öö' a b", "line 2:   'öö' a b\n                 ^");
+        assertFails(Kind.WRONG, engine.local(), "select lenght('a')", "Did you mean", "line 1: select lenght");
+        assertFails(Kind.WRONG, engine.local(), "select ?", "got 0 values");
+        assertFails(
+                Kind.WRONG,
+                engine.local(),
+                "select " + "abs(".repeat(400) + "1" + ")".repeat(400),
+                "nested too deeply");
+    }
+
+    @Test
+    void valuesComeBackAsTheyWentIn() throws InterruptedException {
+        List<Object> values = List.of(
+                "ä\0'",
+                Long.MIN_VALUE,
+                0.1,
+                true,
+                new BigDecimal("12345678901234567890.12"),
+                BigInteger.TWO.pow(100),
+                Instant.parse("2026-03-29T01:30:00.123456Z"),
+                LocalDate.of(1500, 1, 2),
+                LocalDateTime.of(1500, 3, 29, 2, 30),
+                UUID.randomUUID(),
+                List.of(1L, 2L),
+                List.of("a"));
+        assertEquals(
+                values,
+                engine.local()
+                        .query("select " + "?, ".repeat(values.size()), values.toArray())
+                        .rows()
+                        .getFirst());
+        assertEquals(
+                "{\"a\":[0.1,null]} 10:00:00 3 days AQI= {\"1\":\"x\"} 18446744073709551615",
+                rows(
+                        engine.local(),
+                        "select {a: [0.1::float, null]}, ?::time, interval 3 day, ?, map {1: 'x'}, 18446744073709551615::ubigint",
+                        LocalTime.of(10, 0),
+                        new byte[] {1, 2}));
+    }
+
+    @Test
+    void rowsBecomeRecordsWithoutLoss() throws InterruptedException {
+        record Row(int taskCount, Optional<String> name, Duration took, Thread.State state, List<Long> ids) {}
+        String query = "select sum(%s) as task_count, null as name, 1.5 as took, 'NEW' as state, [1] as ids";
+        assertEquals(
+                List.of(new Row(3, Optional.empty(), Duration.ofMillis(1_500), Thread.State.NEW, List.of(1L))),
+                engine.local().query(query.formatted(3)).as(Row.class));
+        for (String each : List.of(
+                query.formatted("3000000000"), query.formatted("0.5"), query.formatted("null"), "select 1 as other")) {
+            SqlResult result = engine.local().query(each);
+            assertHas(
+                    assertThrows(SqlException.class, () -> result.as(Row.class)).getMessage(),
+                    "HYP-SQL-009 Row.taskCount");
+        }
+    }
+
+    @Test
+    void aLimitedResultSaysThatItIsCut() throws InterruptedException {
+        assertTrue(engine.local()
+                .limitedTo(2)
+                .query("from range(1000000000000)")
+                .report()
+                .truncated());
+        assertFalse(engine.local().limitedTo(2).query("from range(2)").report().truncated());
+    }
+
+    @Test
+    void anErrorAfterTheFirstRowsIsNotTakenForTheirEnd() {
+        assertFails(
+                Kind.WRONG,
+                engine.local(),
+                "select case when i < 1500000 then 1 else error('late') end from range(2000000) t(i) where i % 2 = 0",
+                "late");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSelectiveFilterReadsLittleOfSortedParquet() throws IOException, SQLException, InterruptedException {
+        Path file = Queries.parquet(
+                folder.resolve("sorted.parquet"), "select i as id, hash(i) as h from range(4000000) t(i)");
+        Sql sql = on(FileTable.of("t", file));
+        assertEquals("1", rows(sql, "select count(h) from t where id = 7"));
+        long before = bytesRead();
+        assertEquals(
+                "100", rows(sql, "select count(distinct h) from t where id between ? and ?", 2_000_000, 2_000_099));
+        long read = bytesRead() - before;
+        assertTrue(read > 0 && read < Files.size(file) / 20, read + " of " + Files.size(file));
+    }
+
+    private static long bytesRead() throws IOException {
+        long bytes = 0;
+        for (ProcessHandle each : Queries.engines(ProcessHandle.current())) {
+            bytes += Long.parseLong(Files.readAllLines(Path.of("/proc/" + each.pid() + "/io"))
+                    .getFirst()
+                    .replaceAll("\\D", ""));
+        }
+        return bytes;
+    }
+}

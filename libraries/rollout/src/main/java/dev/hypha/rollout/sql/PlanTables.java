@@ -1,0 +1,50 @@
+package dev.hypha.rollout.sql;
+
+import dev.hypha.rollout.PlanSummary;
+import dev.hypha.rollout.RolloutState;
+import dev.hypha.rollout.Rollouts;
+import dev.hypha.security.Access;
+/// The table `plans`. It has no steps and no values, which may be secret.
+import dev.hypha.security.Permission;
+import dev.hypha.sql.spi.ClusterScan;
+import dev.hypha.sql.spi.Table;
+import dev.hypha.sql.spi.TableProvider;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+public final class PlanTables implements TableProvider {
+
+    record PlanRow(
+            String id,
+            String name,
+            RolloutState state,
+            Instant submittedAt,
+            int tenants,
+            List<String> tenantsByState) {}
+
+    /// For [java.util.ServiceLoader].
+    public PlanTables() {}
+
+    @Override
+    public List<Table<?>> tables() {
+        return List.of(Table.of("plans", "The plans of rollouts.", PlanRow.class, PlanTables::read));
+    }
+
+    private static void read(ClusterScan scan, Consumer<PlanRow> rows) throws InterruptedException {
+        scan.require(Permission.READ_STATE, Access.SOME_FUNCTION);
+        for (PlanSummary plan :
+                Rollouts.of(scan.runtime()).within(scan.patience()).list()) {
+            rows.accept(new PlanRow(
+                    plan.id(),
+                    plan.name(),
+                    plan.state(),
+                    plan.submitted(),
+                    plan.tasks().values().stream().mapToInt(Integer::intValue).sum(),
+                    plan.tasks().entrySet().stream()
+                            .map(each -> each.getKey() + " " + each.getValue())
+                            .sorted()
+                            .toList()));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.hypha.sql.internal;
+
+import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.Section;
+import dev.hypha.sql.FileTable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The checked values of the section `sql`.
+///
+/// @param tables by name
+/// @param sameOnAll names of tables
+public record SqlSettings(
+        Map<String, FileTable> tables,
+        Set<String> sameOnAll,
+        int engines,
+        long memoryBytes,
+        long diskBytes,
+        Path folder) {
+    /// A JVM with DuckDB takes about 100 MB before its first row.
+    public static final long MEMORY_BYTES_MIN = 300_000_000;
+
+    private static final int ENGINES_MAX = 64;
+
+    /// @param values by whole keys; others have their defaults
+    public static SqlSettings of(Map<String, String> values) {
+        Map<String, FileTable> tables = new TreeMap<>();
+        Map<String, String> columns = entries(values, SqlLibrary.COLUMNS);
+        Map<String, String> formats = entries(values, SqlLibrary.FORMATS);
+        entries(values, SqlLibrary.TABLES)
+                .forEach((name, path) -> tables.put(
+                        name,
+                        new FileTable(name, path, List.of(), Map.of())
+                                .withColumns(columns.getOrDefault(name, ""))
+                                .withOptions(formats.getOrDefault(name, ""))));
+        return new SqlSettings(
+                tables,
+                sameOnAll(values),
+                (int) number(values, SqlLibrary.ENGINES),
+                number(values, SqlLibrary.MEMORY_BYTES),
+                number(values, SqlLibrary.DISK_BYTES),
+                Path.of(values.getOrDefault(SqlLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))));
+    }
+
+    /// The defaults, with another budget of memory.
+    public static SqlSettings withMemory(long bytes) {
+        if (bytes < MEMORY_BYTES_MIN) {
+            throw new IllegalArgumentException(
+                    "a query needs at least " + MEMORY_BYTES_MIN + " bytes of memory, was " + bytes);
+        }
+        return of(Map.of(SqlLibrary.MEMORY_BYTES.text(), Long.toString(bytes)));
+    }
+
+    static Map<String, String> check(Section section) {
+        Map<String, String> values = section.values();
+        if (number(values, SqlLibrary.ENGINES) < 1 || number(values, SqlLibrary.ENGINES) > ENGINES_MAX) {
+            section.refuseValue(SqlLibrary.ENGINES, "from 1 to " + ENGINES_MAX);
+        }
+        if (number(values, SqlLibrary.MEMORY_BYTES) < MEMORY_BYTES_MIN) {
+            section.refuseValue(SqlLibrary.MEMORY_BYTES, "at least " + MEMORY_BYTES_MIN);
+        }
+        if (number(values, SqlLibrary.DISK_BYTES) < 1) {
+            section.refuseValue(SqlLibrary.DISK_BYTES, "at least 1");
+        }
+        Map<String, String> paths = entries(values, SqlLibrary.TABLES);
+        paths.forEach((name, path) -> check(section, SqlLibrary.TABLES, name, () -> {
+            if (StateTables.ofClassPath().find(name).isPresent() || StateTables.CATALOGUE.contains(name)) {
+                throw new IllegalArgumentException("Hypha has a table of this name; choose another");
+            }
+            return new FileTable(name, path, List.of(), Map.of());
+        }));
+        FileTable any = FileTable.of("any", Path.of("any"));
+        entries(values, SqlLibrary.COLUMNS)
+                .forEach((name, text) -> check(section, SqlLibrary.COLUMNS, name, () -> any.withColumns(text)));
+        entries(values, SqlLibrary.FORMATS)
+                .forEach((name, text) -> check(section, SqlLibrary.FORMATS, name, () -> any.withOptions(text)));
+        requireTables(
+                section, SqlLibrary.COLUMNS, entries(values, SqlLibrary.COLUMNS).keySet(), paths.keySet());
+        requireTables(
+                section, SqlLibrary.FORMATS, entries(values, SqlLibrary.FORMATS).keySet(), paths.keySet());
+        requireTables(section, SqlLibrary.SAME_ON_ALL, sameOnAll(values), paths.keySet());
+        return values;
+    }
+
+    private static void check(Section section, DeclaredKey key, String name, Supplier<FileTable> creation) {
+        try {
+            FileTable unusedTable = creation.get();
+        } catch (IllegalArgumentException e) {
+            section.refuse(key, "is wrong for '" + name + "': " + e.getMessage());
+        }
+    }
+
+    private static void requireTables(Section section, DeclaredKey key, Set<String> named, Set<String> tables) {
+        named.stream()
+                .filter(name -> !tables.contains(name))
+                .forEach(name -> section.refuse(key, "names '" + name + "', but sql.tables has " + tables));
+    }
+
+    private static Set<String> sameOnAll(Map<String, String> values) {
+        return Stream.of(values.getOrDefault(SqlLibrary.SAME_ON_ALL.text(), "").split(","))
+                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<String, String> entries(Map<String, String> values, DeclaredKey key) {
+        Map<String, String> entries = new TreeMap<>();
+        values.forEach((path, value) ->
+                key.nameIn(path).ifPresent(name -> entries.put(name.toLowerCase(Locale.ROOT), value)));
+        return entries;
+    }
+
+    private static long number(Map<String, String> values, DeclaredKey key) {
+        return Long.parseLong(values.getOrDefault(key.text(), key.defaultText()));
+    }
+}

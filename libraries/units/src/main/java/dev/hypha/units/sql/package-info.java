@@ -1,0 +1,5 @@
+/// The tables of this library in SQL. Only loaded by programs that have `dev.hypha:sql`.
+@NullMarked
+package dev.hypha.units.sql;
+
+import org.jspecify.annotations.NullMarked;
