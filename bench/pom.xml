@@ -167,6 +167,15 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>sql-duckdb</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.trino.tpch</groupId>
+      <artifactId>tpch</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

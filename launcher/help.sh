@@ -185,6 +185,8 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
   durable [--short]
               durable calls on PostgreSQL, against a bare SQL loop and db-scheduler
   code        shared values, units and WebAssembly, against plain calls, a bare socket and bare Endive
+  sql [NUMBER...]
+              the queries of TPC-H on one node and on three, against bare DuckDB
   shared      10,000 calls that read one value of 50 MB, against Hazelcast's near cache
   coordination
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls

@@ -106,6 +106,29 @@ const scenarios = {
     await inspect(page, "units-phone");
   },
 
+  async sql() {
+    const run = (query) => page.getByLabel("Query").fill(query).then(() => press("Run"));
+    await page.goto(address.href);
+    await open("SQL");
+    await link("nodes").click();
+    await page.getByRole("table", { name: "Result" }).getByRole("cell", { name: "worker-1", exact: true }).waitFor();
+    await run("select nme from nodes");
+    await page.getByRole("alert").getByText('"name"').waitFor();
+    await run("select '<b>' || range as label, range - 1 as amount from range(4)");
+    await page.getByRole("region", { name: "Chart" }).getByText("<b>3").waitFor();
+    await inspect(page, "sql");
+    await run("select sum(hash(range)) from range(1000000000000)");
+    await see("computing");
+    await press("Cancel");
+    await see("the query was cancelled");
+    await link("Busy processors").click();
+    await page.locator("polyline").waitFor({ state: "attached" });
+    await run("from tables limit 3");
+    await see("3 rows");
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "sql-phone");
+  },
+
   async stream(job) {
     await page.goto(address.href);
     await open("Jobs");

@@ -34,6 +34,7 @@ class BenchmarksTest {
             ClusterGrowth                                   | of a stop
             DurableSpeed --short                            | submit to result
             CodeSpeed                                       | a metered sieve
+            sql.SqlSpeed                                    | tasks on three nodes
             CoordinationSpeed                               | first write after a killed leader
             ObservationOverhead                             | Processor time of a call
             """)

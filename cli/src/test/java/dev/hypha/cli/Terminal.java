@@ -35,7 +35,11 @@ public final class Terminal {
     ///
     /// @return its exit code
     public int run(String line, StringWriter out, StringWriter err) {
-        String[] words = line.replace("@", folder + "/").split(" ", -1);
+        return run(line.replace("@", folder + "/").split(" ", -1), out, err);
+    }
+
+    /// Runs a command whose words may have blanks.
+    public int run(String[] words, StringWriter out, StringWriter err) {
         Surroundings surroundings =
                 new Surroundings(InstantSource.system(), new SecureRandom(), _ -> Optional.empty(), folder, Map.of());
         return Main.commandLine(surroundings, List.of(words))

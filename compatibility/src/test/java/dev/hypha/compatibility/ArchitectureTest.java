@@ -43,6 +43,9 @@ class ArchitectureTest {
             blobs.internal.Pieces: units
             blobs.internal.Workers: units
 
+            # The engine of queries reads tables of state through the library, which nodes without an engine have too.
+            sql.internal: sql-duckdb
+
             # Tests move the clock of durable calls.
             durable.internal.TestClock: testkit-cluster
 

@@ -59,6 +59,8 @@ class ExamplesTest {
                                     "dev.hypha.security.policy",
                                     "dev.hypha.security.tls",
                                     "dev.hypha.spi",
+                                    "dev.hypha.sql",
+                                    "dev.hypha.sql.spi",
                                     "dev.hypha.testkit",
                                     "dev.hypha.testkit.cluster",
                                     "dev.hypha.testkit.simulation",

@@ -104,6 +104,13 @@ class SamplesTest {
     }
 
     @Test
+    @Timeout(300)
+    @Tag("long")
+    void queriesEqualPlainLoops() throws Exception {
+        var _ = SampleJvms.start(Samples.class, "sql").endsWith(0); // it checks its results
+    }
+
+    @Test
     void wordCountAddsUpTheFiles(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.txt"), "To be, or not to be");
         Files.writeString(directory.resolve("b.txt"), "that is the question: to");

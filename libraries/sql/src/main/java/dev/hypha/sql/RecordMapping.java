@@ -3,7 +3,6 @@ package dev.hypha.sql;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import java.lang.invoke.MethodType;
-/// Makes records of rows. No value is rounded or cut on its way, except into a `double` or a `Duration`.
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -24,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Makes records of rows. No value is rounded or cut on its way, except into a `double` or a `Duration`.
 final class RecordMapping<R extends Record> {
     private final RecordComponent[] components;
     private final int[] positions;

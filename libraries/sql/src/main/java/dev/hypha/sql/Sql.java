@@ -1,15 +1,16 @@
 package dev.hypha.sql;
 
+import dev.hypha.Progress;
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.spi.internal.Services;
-import org.jspecify.annotations.Nullable;
+import dev.hypha.sql.spi.Requester;
+import dev.hypha.sql.spi.Table;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import dev.hypha.cluster.ClusterRuntime;
-import java.time.Duration;
-import dev.hypha.sql.spi.Table;
-import dev.hypha.sql.spi.Requester;
-import dev.hypha.Progress;
+import org.jspecify.annotations.Nullable;
+
 /// Runs SQL queries over the state of a cluster and the files of its nodes.
 ///
 /// ```java
@@ -54,7 +55,7 @@ public interface Sql {
 
     /// Runs a query, and keeps its rows in memory.
     ///
-    /// @param text one `SELECT`; `?` or `$1` stand for parameters
+    /// @param text one `SELECT`, in which each `?` stands for a parameter
     /// @param parameters texts, numbers, booleans, enums, ids, bytes, times, durations as seconds, lists of these, or
     ///     null. They are always data, and never a part of the text
     /// @return the result

@@ -3,7 +3,6 @@ package dev.hypha.sql;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-/// Writes the values of results as the command and the REST API do.
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// Writes the values of results as the command and the REST API do.
 public final class SqlValues {
     private static final int EXACT_BITS = 53;
     private static final int EXACT_DIGITS = 15;

@@ -141,6 +141,12 @@ class BrowserTest {
 
     @Test
     @Order(3)
+    void aQueryIsCorrectedDrawnAndCancelled() throws Exception {
+        run("sql");
+    }
+
+    @Test
+    @Order(3)
     void planIsCheckedFailsAndIsRolledBack() throws Exception {
         run("plan");
     }

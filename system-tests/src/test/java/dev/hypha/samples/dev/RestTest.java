@@ -16,8 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,7 @@ class RestTest {
         plans();
         durableCalls();
         units();
+        sql();
         forcedRelease();
         nodes();
 
@@ -164,6 +167,68 @@ class RestTest {
         dev.jvm().await("words:2 is active");
         curl.await("/units", it -> it.findValuesAsText("version").equals(List.of("words:2")));
         assertTrue(curl.get("/values").get("copies").isEmpty());
+    }
+
+    private static void sql() throws Exception {
+        JsonNode answer = curl.post("/sql", "--json", """
+                {"query": "select name, 9007199254740993 from nodes where name like ? order by 1", "parameters": ["worker-%"], "limit": 1}""");
+        assertEquals("[[\"worker-1\",\"9007199254740993\"]] true", answer.get("rows") + " " + answer.get("truncated"));
+        assertTrue(curl.expect(400, "POST", "/sql", "--json", "{\"query\": \"from node\"}")
+                .get("message")
+                .asText()
+                .contains("did you mean nodes?"));
+
+        Set<String> filled = new TreeSet<>();
+        for (JsonNode table : queried("select name from tables")) {
+            if (!queried("from " + table.get(0).asText()).isEmpty()) {
+                filled.add(table.get(0).asText());
+            }
+        }
+        assertTrue(
+                filled.containsAll(Set.of(
+                        "jobs",
+                        "streams",
+                        "checkpoints",
+                        "plans",
+                        "durable_calls",
+                        "units",
+                        "locks",
+                        "events",
+                        "metrics")),
+                filled::toString);
+        List<String> examples = Pattern.compile("(?s)```sql\n(.*?)```")
+                .matcher(Files.readString(PAGE.resolveSibling("sql.md")))
+                .results()
+                .limit(1)
+                .flatMap(block -> Stream.of(block.group(1).strip().split(";")))
+                .toList();
+        assertEquals(10, examples.size());
+        for (String each : examples) {
+            var _ = queried(each);
+        }
+
+        FutureTask<JsonNode> endless = new FutureTask<>(() -> curl.unchecked(
+                409,
+                "POST",
+                "/sql",
+                "--json",
+                "{\"id\": \"mine\", \"query\": \"select sum(hash(range)) from range(1000000000000)\"}"));
+        Thread.ofVirtual().start(endless);
+        curl.await("/sql/running", it -> it.at("/queries/0/message").asText().equals("computing"));
+        curl.post("/sql/cancel", "--json", "{\"id\": \"mine\"}");
+        assertTrue(endless.get().get("message").asText().contains("cancelled"));
+    }
+
+    private static JsonNode queried(String query) throws Exception {
+        return curl.post(
+                        "/sql",
+                        "--json",
+                        Curl.JSON
+                                .createObjectNode()
+                                .put("query", query)
+                                .put("strict", true)
+                                .toString())
+                .get("rows");
     }
 
     private static void forcedRelease() throws Exception {

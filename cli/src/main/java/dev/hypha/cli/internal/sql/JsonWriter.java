@@ -1,7 +1,6 @@
 package dev.hypha.cli.internal.sql;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-/// Prints a result as one JSON object, with a line for each row.
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// Prints a result as one JSON object, with a line for each row.
 final class JsonWriter implements ResultWriter {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)

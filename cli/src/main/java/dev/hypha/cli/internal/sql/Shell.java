@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-/// Reads queries from a terminal, with a history and completion of names. Ctrl-C cancels a query.
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
+/// Reads queries from a terminal, with a history and completion of names. Ctrl-C cancels a query.
 final class Shell {
     private static final Pattern END = Pattern.compile("(?i)\\s*(exit|quit|\\\\q|\\.exit|\\.quit)\\s*;?\\s*");
     private static final Pattern HELP = Pattern.compile("(?i)\\s*(help|\\?|\\.help)\\s*;?\\s*");

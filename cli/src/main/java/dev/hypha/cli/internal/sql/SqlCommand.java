@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-/// `hypha sql`.
 import picocli.CommandLine.Parameters;
 
+/// `hypha sql`.
 @Command(
         name = "sql",
         description = "Queries the state of a cluster, the files of its nodes, or local files.",

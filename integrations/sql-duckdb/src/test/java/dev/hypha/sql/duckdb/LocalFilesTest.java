@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
-/// Queries over files of this machine, without a cluster.
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Queries over files of this machine, without a cluster.
 class LocalFilesTest {
     private static final String SALES =
             "Name,Zip,Amount,Day\nMüller,0870,1.5,2026-01-02\n\"Li, \"\"Jo\"\"\",1234,1000.25,2026-01-03\n";

@@ -22,7 +22,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Timestamp;
-/// Queries over the files of three workers.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Queries over the files of three workers.
 @Tag("trial")
 class SplitQueriesTest {
     private static final int RANDOM_QUERIES =
@@ -49,8 +49,9 @@ class SplitQueriesTest {
     static void start() throws IOException, SQLException {
         nodes = Nodes.start(
                 folder,
-                List.of("a", "b", "lone", "rates", "mixed", "wide", "nowhere"),
-                ", same-on-all: [rates]",
+                List.of("a", "b", "lone", "mixed", "wide", "nowhere"),
+                ", same-on-all: {rates: '"
+                        + Files.writeString(folder.resolve("rates.csv"), "currency,rate\nEUR,1\nUSD,2\n") + "'}",
                 (_, _) -> {});
         sql = nodes.sql();
         for (int worker = 1; worker <= 3; worker++) {
@@ -60,7 +61,6 @@ class SplitQueriesTest {
             Queries.parquet(
                     nodes.file(worker, "b/rows.parquet"),
                     "FROM (" + RandomQueries.table("b", 80) + ") WHERE id % 2 = " + (worker - 1));
-            Files.writeString(nodes.file(worker, "rates/rates.csv"), "currency,rate\nEUR,1\nUSD,2\n");
         }
     }
 

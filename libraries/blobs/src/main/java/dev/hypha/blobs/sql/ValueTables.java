@@ -5,7 +5,6 @@ import dev.hypha.blobs.SharedCopies;
 import dev.hypha.blobs.Sharing;
 import dev.hypha.blobs.SharingCatalogue;
 import dev.hypha.security.Access;
-/// The table `shared_values`.
 import dev.hypha.security.Permission;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.sql.spi.ClusterScan;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
+/// The table `shared_values`.
 public final class ValueTables implements TableProvider {
 
     record CopyRow(

@@ -1,7 +1,6 @@
 package dev.hypha.durable.sql;
 
 import dev.hypha.durable.CallQuery;
-/// The tables `durable_calls` and `schedules`. They have no arguments and no results.
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The tables `durable_calls` and `schedules`. They have no arguments and no results.
 public final class DurableTables implements TableProvider {
 
     private static final int PAGE = 1_000;

@@ -4,7 +4,6 @@ import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.GraphFunctionsCatalogue;
 import dev.hypha.graph.JobEnd;
 import dev.hypha.graph.JobProgress;
-/// The tables `jobs` and `checkpoints`. They have no options of jobs, which may be secret.
 import dev.hypha.graph.JobResult;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.security.Access;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+/// The tables `jobs` and `checkpoints`. They have no options of jobs, which may be secret.
 public final class GraphTables implements TableProvider {
 
     record JobRow(

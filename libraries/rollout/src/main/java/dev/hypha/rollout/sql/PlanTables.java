@@ -4,7 +4,6 @@ import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.security.Access;
-/// The table `plans`. It has no steps and no values, which may be secret.
 import dev.hypha.security.Permission;
 import dev.hypha.sql.spi.ClusterScan;
 import dev.hypha.sql.spi.Table;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
+/// The table `plans`. It has no steps and no values, which may be secret.
 public final class PlanTables implements TableProvider {
 
     record PlanRow(

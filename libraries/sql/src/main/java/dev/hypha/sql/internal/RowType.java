@@ -4,7 +4,6 @@ import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.sql.Column;
 import java.lang.reflect.Method;
-/// The columns of a record, and how to read them.
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
+/// The columns of a record, and how to read them.
 final class RowType {
     private final List<Column> columns = new ArrayList<>();
     private final Map<String, Method> accessors = new HashMap<>();

@@ -5,11 +5,11 @@ import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.DeclaredMetric;
 import dev.hypha.spi.internal.Library;
-/// The section `sql` of the configuration, its metrics and its functions.
 import dev.hypha.spi.internal.Section;
 import java.util.List;
 import java.util.Map;
 
+/// The section `sql` of the configuration, its metrics and its functions.
 public final class SqlLibrary implements Library {
     public static final String SECTION = "sql";
     public static final String FUNCTIONS = "dev.hypha.sql.";
@@ -25,9 +25,9 @@ public final class SqlLibrary implements Library {
             "sql.formats", Kind.MAP, "", "How the text files of tables are read, such as 'encoding=windows-1252'.");
     static final DeclaredKey SAME_ON_ALL = new DeclaredKey(
             "sql.same-on-all",
-            Kind.LIST,
+            Kind.MAP,
             "",
-            "The tables whose files are the same on all nodes, so that one node reads them.");
+            "Like sql.tables, for files that are the same on all nodes, so that only one reads them.");
     static final DeclaredKey ENGINES = new DeclaredKey(
             "sql.engines",
             Kind.NUMBER,

@@ -4,14 +4,13 @@ import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Section;
 import dev.hypha.sql.FileTable;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The checked values of the section `sql`.
 ///
@@ -34,7 +33,7 @@ public record SqlSettings(
         Map<String, FileTable> tables = new TreeMap<>();
         Map<String, String> columns = entries(values, SqlLibrary.COLUMNS);
         Map<String, String> formats = entries(values, SqlLibrary.FORMATS);
-        entries(values, SqlLibrary.TABLES)
+        paths(values)
                 .forEach((name, path) -> tables.put(
                         name,
                         new FileTable(name, path, List.of(), Map.of())
@@ -42,7 +41,7 @@ public record SqlSettings(
                                 .withOptions(formats.getOrDefault(name, ""))));
         return new SqlSettings(
                 tables,
-                sameOnAll(values),
+                entries(values, SqlLibrary.SAME_ON_ALL).keySet(),
                 (int) number(values, SqlLibrary.ENGINES),
                 number(values, SqlLibrary.MEMORY_BYTES),
                 number(values, SqlLibrary.DISK_BYTES),
@@ -69,13 +68,19 @@ public record SqlSettings(
         if (number(values, SqlLibrary.DISK_BYTES) < 1) {
             section.refuseValue(SqlLibrary.DISK_BYTES, "at least 1");
         }
-        Map<String, String> paths = entries(values, SqlLibrary.TABLES);
-        paths.forEach((name, path) -> check(section, SqlLibrary.TABLES, name, () -> {
-            if (StateTables.ofClassPath().find(name).isPresent() || StateTables.CATALOGUE.contains(name)) {
-                throw new IllegalArgumentException("Hypha has a table of this name; choose another");
-            }
-            return new FileTable(name, path, List.of(), Map.of());
-        }));
+        Map<String, String> paths = paths(values);
+        Set<String> seen = new HashSet<>();
+        for (DeclaredKey key : List.of(SqlLibrary.TABLES, SqlLibrary.SAME_ON_ALL)) {
+            entries(values, key)
+                    .forEach((name, path) -> check(section, key, name, () -> {
+                        if (StateTables.ofClassPath().find(name).isPresent() || StateTables.CATALOGUE.contains(name)) {
+                            throw new IllegalArgumentException("Hypha has a table of this name; choose another");
+                        } else if (!seen.add(name)) {
+                            throw new IllegalArgumentException("sql.tables has it too; keep one of the two");
+                        }
+                        return new FileTable(name, path, List.of(), Map.of());
+                    }));
+        }
         FileTable any = FileTable.of("any", Path.of("any"));
         entries(values, SqlLibrary.COLUMNS)
                 .forEach((name, text) -> check(section, SqlLibrary.COLUMNS, name, () -> any.withColumns(text)));
@@ -85,7 +90,6 @@ public record SqlSettings(
                 section, SqlLibrary.COLUMNS, entries(values, SqlLibrary.COLUMNS).keySet(), paths.keySet());
         requireTables(
                 section, SqlLibrary.FORMATS, entries(values, SqlLibrary.FORMATS).keySet(), paths.keySet());
-        requireTables(section, SqlLibrary.SAME_ON_ALL, sameOnAll(values), paths.keySet());
         return values;
     }
 
@@ -100,14 +104,13 @@ public record SqlSettings(
     private static void requireTables(Section section, DeclaredKey key, Set<String> named, Set<String> tables) {
         named.stream()
                 .filter(name -> !tables.contains(name))
-                .forEach(name -> section.refuse(key, "names '" + name + "', but sql.tables has " + tables));
+                .forEach(name -> section.refuse(key, "names '" + name + "', but the tables are " + tables));
     }
 
-    private static Set<String> sameOnAll(Map<String, String> values) {
-        return Stream.of(values.getOrDefault(SqlLibrary.SAME_ON_ALL.text(), "").split(","))
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
+    private static Map<String, String> paths(Map<String, String> values) {
+        Map<String, String> paths = entries(values, SqlLibrary.TABLES);
+        paths.putAll(entries(values, SqlLibrary.SAME_ON_ALL));
+        return paths;
     }
 
     private static Map<String, String> entries(Map<String, String> values, DeclaredKey key) {

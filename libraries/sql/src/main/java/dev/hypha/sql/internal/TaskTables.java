@@ -7,7 +7,6 @@ import dev.hypha.core.EndedTask;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.NamedTask;
 import dev.hypha.core.Node;
-/// The tables of tasks that run or wait, and of those that have ended.
 import dev.hypha.core.TaskInfo;
 import dev.hypha.core.TaskQuery;
 import dev.hypha.core.TaskSearch;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+/// The tables of tasks that run or wait, and of those that have ended.
 public final class TaskTables implements TableProvider {
     /// The most that a worker returns to an operator.
     private static final int PAGE = 100_000;
@@ -88,6 +88,10 @@ public final class TaskTables implements TableProvider {
     private static void readAsOperator(ClusterScan scan, Consumer<TaskRow> rows) throws InterruptedException {
         scan.answered(scan.operator().find(search())).forEach((node, page) -> {
             page.tasks().forEach(task -> add(task, scan, rows));
+            if (scan.columns().contains("name")) {
+                scan.note("node " + node
+                        + " is read as by 'hypha task ls'; if its release knows no names of calls, name is NULL");
+            }
             if (page.total() > page.tasks().size()) {
                 scan.missing(
                         node,

@@ -16,8 +16,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-/// The values of rows and parameters as bytes: between nodes, and between a process and its engine. The first byte is
-/// the kind of value. Nodes of different releases exchange these bytes, so kinds can only be added.
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +25,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
+/// The values of rows and parameters as bytes: between nodes, and between a process and its engine. The first byte is
+/// the kind of value. Nodes of different releases exchange these bytes, so kinds can only be added.
 public final class Values {
     private static final int DEPTH_MAX = 100;
 

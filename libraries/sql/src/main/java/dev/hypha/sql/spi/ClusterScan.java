@@ -3,8 +3,6 @@ package dev.hypha.sql.spi;
 import dev.hypha.NodeId;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.Operator;
-/// A scan in the process in which the query began. The process may have more rights than the user, so a reader either
-/// asks through [#operator], or checks the user's rights before it calls its library.
 import dev.hypha.security.Permission;
 import java.time.Duration;
 import java.util.Collection;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+/// A scan in the process in which the query began. The process may have more rights than the user, so a reader either
+/// asks through [#operator], or checks the user's rights before it calls its library.
 public interface ClusterScan extends Scan {
     /// Asks [#workers] on behalf of the user.
     Operator operator();

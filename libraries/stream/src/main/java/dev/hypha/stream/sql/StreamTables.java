@@ -8,7 +8,6 @@ import dev.hypha.sql.spi.Table;
 import dev.hypha.sql.spi.TableProvider;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamFunctionsCatalogue;
-/// The tables `streams` and `checkpoints`. They have no options of jobs, which may be secret.
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+/// The tables `streams` and `checkpoints`. They have no options of jobs, which may be secret.
 public final class StreamTables implements TableProvider {
 
     record StreamRow(

@@ -2,7 +2,6 @@ package dev.hypha.units.sql;
 
 import dev.hypha.NodeId;
 import dev.hypha.security.Access;
-/// The table `units`. It has no options of units, which may be secret.
 import dev.hypha.security.Permission;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.sql.spi.ClusterScan;
@@ -15,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
+/// The table `units`. It has no options of units, which may be secret.
 public final class UnitTables implements TableProvider {
 
     record UnitRow(

@@ -3,7 +3,6 @@ package dev.hypha.sql.duckdb.internal.child;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
-/// Serves the requests of its parent one after the other, and ends as soon as the parent does.
 import dev.hypha.sql.internal.Values;
 import dev.hypha.text.TextFormat;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
+/// Serves the requests of its parent one after the other, and ends as soon as the parent does.
 public final class ChildMain {
     private static final Duration PROGRESS_PERIOD = Duration.ofMillis(250);
 
@@ -29,6 +29,7 @@ public final class ChildMain {
     private final BlockingQueue<Frame> requests = new LinkedBlockingQueue<>();
     private final Path folder;
     private final Database database;
+    private volatile boolean serving;
 
     private ChildMain(Path folder, long memoryBytes, long diskBytes) {
         this.folder = folder;
@@ -45,7 +46,10 @@ public final class ChildMain {
         child.database.reset();
         Thread.ofPlatform().daemon().start(child::reportProgress);
         while (true) {
-            child.serve(child.requests.take());
+            Frame request = child.requests.take();
+            child.serving = request.kind() != Kind.RESET;
+            child.serve(request);
+            child.serving = false;
         }
     }
 
@@ -82,7 +86,9 @@ public final class ChildMain {
         try {
             while (true) {
                 Thread.sleep(PROGRESS_PERIOD);
-                database.percentDone().ifPresent(percent -> send(Kind.PROGRESS, List.of(percent)));
+                if (serving) {
+                    send(Kind.PROGRESS, List.of(database.percentDone()));
+                }
             }
         } catch (InterruptedException e) {
             // Nobody interrupts it.

@@ -3,8 +3,6 @@ package dev.hypha.sql.duckdb.internal.child;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
-/// Writes the rows of text files in one plain form for DuckDB, which would guess their formats differently from the
-/// rest of Hypha: JSON Lines with all values as texts, `f` for the number of the file from 1, and `l` for the line.
 import dev.hypha.sql.SqlException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +11,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
+/// Writes the rows of text files in one plain form for DuckDB, which would guess their formats differently from the
+/// rest of Hypha: JSON Lines with all values as texts, `f` for the number of the file from 1, and `l` for the line.
 final class CleanRows implements AutoCloseable {
     static final int COLUMNS_MAX = 2_000;
 

@@ -2,7 +2,6 @@ package dev.hypha.sql.duckdb.internal.child;
 
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
-/// The database of the current query. Only [#percentDone] may be called by another thread.
 import dev.hypha.sql.internal.Values;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -20,15 +19,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiConsumer;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 import org.duckdb.DuckDBPreparedStatement;
+import org.duckdb.QueryProgress;
 import org.jspecify.annotations.Nullable;
 
+/// The database of the current query. Only [#percentDone] may be called by another thread.
 final class Database {
     private static final int BATCH_BYTES = 1 << 16;
 
@@ -183,14 +183,14 @@ final class Database {
         }
     }
 
-    /// How far the running statement is, if DuckDB can say.
-    Optional<Long> percentDone() {
+    /// How far the running statement is; 0 if DuckDB cannot say.
+    long percentDone() {
         @Nullable DuckDBPreparedStatement statement = running;
         try {
-            return Optional.ofNullable(statement == null ? null : statement.getQueryProgress())
-                    .map(progress -> Math.max(0, (long) progress.getPercentage()));
+            @Nullable QueryProgress progress = statement == null ? null : statement.getQueryProgress();
+            return progress == null ? 0 : Math.clamp((long) progress.getPercentage(), 0, 100);
         } catch (SQLException e) { // it has just ended
-            return Optional.empty();
+            return 0;
         }
     }
 }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlException.Kind;
-/// Turns the failures of the child into the parts of an `ERROR` frame.
 import dev.hypha.text.TextException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+/// Turns the failures of the child into the parts of an `ERROR` frame.
 final class Errors {
     /// The error of a statement that had some characters put before it.
     static final class Shifted extends SQLException {

@@ -3,8 +3,6 @@ package dev.hypha.sql.duckdb.internal.child;
 import dev.hypha.sql.internal.Values;
 import java.io.DataInputStream;
 import java.io.EOFException;
-/// The messages between a process and its child, over the child's standard input and output. Each is a length, and a
-/// list of [Values] whose first one is the name of a [Kind].
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// The messages between a process and its child, over the child's standard input and output. Each is a length, and a
+/// list of [Values] whose first one is the name of a [Kind].
 public final class Frames {
     /// The most that a row, and so a frame, may take.
     public static final int BYTES_MAX = 64 << 20;

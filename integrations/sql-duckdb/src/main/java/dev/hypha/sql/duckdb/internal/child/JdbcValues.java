@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.duckdb.DuckDBStruct;
-/// Converts between the objects of the JDBC driver and those that `SqlResult` describes.
 import org.jspecify.annotations.Nullable;
 
+/// Converts between the objects of the JDBC driver and those that `SqlResult` describes.
 final class JdbcValues {
     private JdbcValues() {}
 

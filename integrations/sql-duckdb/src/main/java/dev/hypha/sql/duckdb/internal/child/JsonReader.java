@@ -8,8 +8,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
-/// Copies JSON objects to clean rows: one on each line, one after the other, or all in an array. Their fields are the
-/// columns.
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextInput;
 import java.io.IOException;
@@ -26,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// Copies JSON objects to clean rows: one on each line, one after the other, or all in an array. Their fields are the
+/// columns.
 final class JsonReader {
     private static final JsonFactory JSON = new JsonFactory();
 

@@ -3,11 +3,11 @@ package dev.hypha.sql.duckdb.internal.child;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import java.math.BigInteger;
 import java.time.YearMonth;
-/// Finds out what all values of a column could be. It sees each of them, so no later line can contradict it.
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// Finds out what all values of a column could be. It sees each of them, so no later line can contradict it.
 final class TypeGuess {
     private static final Pattern POINT = Pattern.compile(FileColumn.WITH_POINT);
     private static final Pattern COMMA = Pattern.compile(FileColumn.WITH_COMMA);

@@ -85,7 +85,7 @@ public final class ClusterFiles {
                 .collect(Collectors.toSet());
         if (declared.size() > 1) {
             throw SqlException.Kind.FILE.because("only some of " + holders(table) + " have " + table
-                    + " in sql.same-on-all; list it on all of them or on none");
+                    + " in sql.same-on-all; put it there on all of them or on none");
         }
         return declared.contains(true);
     }

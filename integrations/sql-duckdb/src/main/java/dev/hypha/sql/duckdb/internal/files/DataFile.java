@@ -16,10 +16,6 @@ import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-/// A file of a table, as it is now.
-///
-/// @param path without links
-/// @param identity tells it from a file that has replaced it
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +23,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// A file of a table, as it is now.
+///
+/// @param path without links
+/// @param identity tells it from a file that has replaced it
 record DataFile(Path path, long size, FileTime changed, String identity) {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final int FILES_MAX = 100_000;

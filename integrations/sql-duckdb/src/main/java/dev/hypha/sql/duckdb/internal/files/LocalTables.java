@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-/// Opens tables of this machine, and keeps what it has found until their files change. Thread safe.
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// Opens tables of this machine, and keeps what it has found until their files change. Thread safe.
 public final class LocalTables {
     private static final int KEPT_MAX = 100;
 

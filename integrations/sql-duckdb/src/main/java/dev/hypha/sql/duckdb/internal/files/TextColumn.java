@@ -4,14 +4,14 @@ import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
-/// One column in all text files of a table, and how its texts become values.
-///
-/// @param parts one for each file that has it
 import dev.hypha.sql.duckdb.internal.process.SqlText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
+/// One column in all text files of a table, and how its texts become values.
+///
+/// @param parts one for each file that has it
 record TextColumn(List<FileColumn> parts) {
     TableColumn describe(FileTable table) {
         String name = parts.getFirst().name();

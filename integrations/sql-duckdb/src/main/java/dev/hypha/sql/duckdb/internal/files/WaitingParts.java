@@ -2,8 +2,6 @@ package dev.hypha.sql.duckdb.internal.files;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-/// The results of fragments, until the processes that wanted them have read them. Only those know their random names.
-/// Thread safe.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// The results of fragments, until the processes that wanted them have read them. Only those know their random names.
+/// Thread safe.
 final class WaitingParts {
     static final int PIECE_BYTES = 2 << 20;
 

@@ -5,10 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
-/// Splits a query that aggregates one table: nodes aggregate their rows, and the query then merges their groups.
-///
-/// Nodes group by everything that the query uses outside of aggregates. So their groups are at least as fine as the
-/// query's, whatever its `GROUP BY` means, and the query keeps that clause.
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +15,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/// Splits a query that aggregates one table: nodes aggregate their rows, and the query then merges their groups.
+///
+/// Nodes group by everything that the query uses outside of aggregates. So their groups are at least as fine as the
+/// query's, whatever its `GROUP BY` means, and the query keeps that clause.
 final class Aggregation {
     private static final List<String> CLAUSES =
             List.of("select_list", "group_expressions", "having", "qualify", "modifiers");

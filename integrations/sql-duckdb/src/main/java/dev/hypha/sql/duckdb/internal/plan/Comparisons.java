@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.spi.Comparison;
 import dev.hypha.sql.spi.Comparison.Relation;
-/// Finds the conditions that the readers of tables of state can check without an engine.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// Finds the conditions that the readers of tables of state can check without an engine.
 final class Comparisons {
     private Comparisons() {}
 

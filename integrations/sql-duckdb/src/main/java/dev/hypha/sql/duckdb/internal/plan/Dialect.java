@@ -1,7 +1,6 @@
 package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-/// Lets DuckDB parse and print queries, and asks it about its functions.
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/// Lets DuckDB parse and print queries, and asks it about its functions.
 final class Dialect {
     private static final ObjectMapper JSON = new ObjectMapper();
 

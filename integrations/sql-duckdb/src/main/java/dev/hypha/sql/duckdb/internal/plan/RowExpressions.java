@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
-/// Finds the expressions that depend only on one row of one table, so that the node with the row can compute them.
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// Finds the expressions that depend only on one row of one table, so that the node with the row can compute them.
 final class RowExpressions {
     private static final Set<String> PLAIN =
             Set.of("CONSTANT", "PARAMETER", "COMPARISON", "CONJUNCTION", "OPERATOR", "BETWEEN", "CASE", "CAST", "TYPE");

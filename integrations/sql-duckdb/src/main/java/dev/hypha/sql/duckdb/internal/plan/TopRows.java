@@ -3,13 +3,13 @@ package dev.hypha.sql.duckdb.internal.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
-/// Lets each node send only its first rows, if a query sorts and limits the rows of one table.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+/// Lets each node send only its first rows, if a query sorts and limits the rows of one table.
 final class TopRows {
     private TopRows() {}
 

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
-/// The command line of a child. Its class path has only the jars that it needs, and none of the application.
 import org.jspecify.annotations.Nullable;
 
+/// The command line of a child. Its class path has only the jars that it needs, and none of the application.
 final class ChildCommand {
     private static final String MAIN = "dev.hypha.sql.duckdb.internal.child.ChildMain";
 

@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
-/// One child with its folder. One thread at a time sends and receives; any may kill it.
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// One child with its folder. One thread at a time sends and receives; any may kill it.
 final class ChildProcess {
     /// Of a JVM with `ExitOnOutOfMemoryError`.
     private static final int OUT_OF_HEAP = 3;

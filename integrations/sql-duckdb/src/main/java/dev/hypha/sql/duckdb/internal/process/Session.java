@@ -28,15 +28,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// A child with a new database, lent to one query. While it waits for the child, it watches the deadline and the
 /// budgets. Not thread safe.
 ///
 /// A child that is still working when its session closes is killed. DuckDB could be asked to stop, but some of its
 /// functions run on for seconds.
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-
 public final class Session implements AutoCloseable {
     private static final long DISK_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -48,6 +48,7 @@ public final class Session implements AutoCloseable {
     private long memoryCheckedNanos = System.nanoTime();
     private long diskCheckedNanos = System.nanoTime();
     private boolean working;
+    private Progress latest = Progress.NONE;
 
     /// A statement with its parameters.
     ///
@@ -76,6 +77,7 @@ public final class Session implements AutoCloseable {
     }
 
     public void report(Progress step) {
+        latest = step;
         progress.accept(step);
     }
 
@@ -155,7 +157,8 @@ public final class Session implements AutoCloseable {
                         receiver.accept(Values.readList(rows));
                     }
                 }
-                case PROGRESS -> progress.accept(new Progress(Math.min(100, frame.number(0)), 100, "computing"));
+                case PROGRESS ->
+                    progress.accept(kind == Kind.CLEAN ? latest : new Progress(frame.number(0), 100, "computing"));
                 case DONE -> {
                     working = false;
                     return Objects.equals(frame.parts().getFirst(), true);
