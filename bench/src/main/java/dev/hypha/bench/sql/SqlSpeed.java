@@ -43,6 +43,8 @@ public final class SqlSpeed {
         this.threeNodes = threeNodes.strict().waiting(Duration.ofMinutes(1));
     }
 
+    /// Runs the benchmark.
+    ///
     /// @param arguments the numbers of some queries, or none for all
     public static void main(String[] arguments) throws Exception {
         List<BenchJvm> workers = new ArrayList<>();

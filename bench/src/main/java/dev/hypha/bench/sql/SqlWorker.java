@@ -35,6 +35,8 @@ final class SqlWorker {
                 .start();
     }
 
+    /// Runs the worker.
+    ///
     /// @param arguments the folder of the tables, and the number of its part
     public static void main(String[] arguments) {
         BenchJvm.runAndEnd(() -> {

@@ -56,8 +56,8 @@ public interface Sql {
     /// Runs a query, and keeps its rows in memory.
     ///
     /// @param text one `SELECT`, in which each `?` stands for a parameter
-    /// @param parameters texts, numbers, booleans, enums, ids, bytes, times, durations as seconds, lists of these, or
-    ///     null. They are always data, and never a part of the text
+    /// @param parameters texts, numbers, booleans, enums, ids, bytes, times, durations as seconds, or lists
+    ///     of these, and null for NULL. They are always data, and never a part of the text
     /// @return the result
     /// @throws SqlException if the query is wrong, refused or fails, or if its rows take more than about 256 MB
     /// @throws InterruptedException if interrupted; the query is cancelled

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 ///     `LocalDateTime`, `LocalTime`, `UUID`, `byte[]`, `List`, `Map` for maps and structs, or else `String`
 /// @param report how the result came about, and whether it is complete
 public record SqlResult(List<Column> columns, List<List<@Nullable Object>> rows, SqlReport report) {
-    /// Copies the lists.
-    public SqlResult {
-        columns = List.copyOf(columns);
-        rows = List.copyOf(rows);
+        /// Copies the lists.
+    public SqlResult(List<Column> columns, List<List<@Nullable Object>> rows, SqlReport report) {
+        this.columns = List.copyOf(columns);
+        this.rows = List.copyOf(rows);
+        this.report = report;
     }
 
     /// Returns the rows as records. Each component takes the column of its name, where letter case and underscores do

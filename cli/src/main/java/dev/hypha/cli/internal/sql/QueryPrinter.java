@@ -40,6 +40,8 @@ final class QueryPrinter {
         this.err = err;
     }
 
+    /// Runs one query.
+    ///
     /// @return the exit code
     int run(String query, List<String> parameters) throws InterruptedException {
         ResultWriter writer = writers.get();

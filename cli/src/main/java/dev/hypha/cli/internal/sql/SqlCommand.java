@@ -11,6 +11,7 @@ import dev.hypha.spi.internal.TextFiles;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
@@ -141,7 +142,7 @@ final class SqlCommand extends ClusterCommand {
         QueryPrinter printer = new QueryPrinter(sql, output, explain, out(), err());
         if (query != null) {
             return printer.run(query, parameters);
-        } else if (queries == null && System.console() != null) {
+        } else if (queries == null && System.console() instanceof Console console && console.isTerminal()) {
             new Shell(sql, printer, surroundings()).run();
             return OK;
         }

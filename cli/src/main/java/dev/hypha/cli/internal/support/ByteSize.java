@@ -10,6 +10,8 @@ public final class ByteSize {
 
     private ByteSize() {}
 
+    /// Returns the bytes of a size such as `64m`.
+    ///
     /// @throws IllegalArgumentException if it is no size
     public static long parse(String text) {
         Matcher size = SIZE.matcher(text.strip());

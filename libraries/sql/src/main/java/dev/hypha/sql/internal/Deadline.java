@@ -15,6 +15,8 @@ public record Deadline(Duration time, long begunNanos) {
         return new Deadline(time.compareTo(LONGEST) > 0 ? LONGEST : time, System.nanoTime());
     }
 
+    /// The time that is left.
+    ///
     /// @throws SqlException if no time is left
     public Duration remaining() {
         Duration remaining = time.minusNanos(System.nanoTime() - begunNanos);
@@ -24,6 +26,8 @@ public record Deadline(Duration time, long begunNanos) {
         return remaining;
     }
 
+    /// Returns the exception for a query that is too late.
+    ///
     /// @param where continues the sentence, such as ` while it waited`
     public SqlException passed(String where) {
         return SqlException.Kind.TIMED_OUT.because(String.format(

@@ -28,6 +28,8 @@ public record SqlSettings(
 
     private static final int ENGINES_MAX = 64;
 
+    /// Reads checked values.
+    ///
     /// @param values by whole keys; others have their defaults
     public static SqlSettings of(Map<String, String> values) {
         Map<String, FileTable> tables = new TreeMap<>();

@@ -51,8 +51,9 @@ public final class Values {
                 out.writeInt(time.getNano());
             }
             case LocalDateTime time -> {
-                write(out, 'S', time.toEpochSecond(ZoneOffset.UTC));
-                out.writeInt(time.getNano());
+                Instant inUtc = time.toInstant(ZoneOffset.UTC);
+                write(out, 'S', inUtc.getEpochSecond());
+                out.writeInt(inUtc.getNano());
             }
             case LocalDate date -> write(out, 'D', date.toEpochDay());
             case LocalTime time -> write(out, 'T', time.toNanoOfDay());

@@ -36,6 +36,8 @@ public final class ChildMain {
         this.database = new Database(folder.resolve("query").resolve("spill"), memoryBytes, diskBytes, this::send);
     }
 
+    /// Runs the child.
+    ///
     /// @param arguments its folder, and the bytes of memory and of disk that DuckDB may use
     public static void main(String[] arguments) throws InterruptedException, SQLException {
         System.setOut(System.err); // the standard output has only frames

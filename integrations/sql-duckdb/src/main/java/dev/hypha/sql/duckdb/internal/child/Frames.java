@@ -76,6 +76,8 @@ public final class Frames {
         }
     }
 
+    /// Waits for the next frame.
+    ///
     /// @throws EOFException if the other process has ended
     public static Frame read(DataInputStream in) throws IOException {
         int length = in.readInt();

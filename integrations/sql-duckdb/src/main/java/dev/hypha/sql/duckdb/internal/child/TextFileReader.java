@@ -21,6 +21,8 @@ final class TextFileReader {
 
     private TextFileReader() {}
 
+    /// Copies one file.
+    ///
     /// @param declared the names of the declared columns
     /// @return the columns of the file
     static List<FileColumn> copy(Path file, TextFormat format, List<String> declared, CleanRows clean)

@@ -67,6 +67,8 @@ public final class LocalTables {
         this.folder = folder;
     }
 
+    /// Opens a table as its files are now.
+    ///
     /// @param sessions is asked only if files have changed, and before any lock is taken
     /// @throws SqlException if a file cannot be read
     public Lease open(FileTable table, Sessions sessions) throws InterruptedException {

@@ -50,6 +50,8 @@ final class Aggregation {
         this.items = new SelectItems(select.path("select_list"));
     }
 
+    /// Splits the query that has the table.
+    ///
     /// @param partTable the name under which the merging query finds the groups
     /// @return empty unless the query has a shape that is known
     static Optional<Split> split(Dialect dialect, RowExpressions rows, String partTable) throws InterruptedException {

@@ -55,6 +55,8 @@ public final class ParsedQuery {
         checkParameters();
     }
 
+    /// Parses and checks a text.
+    ///
     /// @throws SqlException if the text is wrong, or does more than read tables
     public static ParsedQuery of(Session session, String text, List<@Nullable Object> parameters)
             throws InterruptedException {

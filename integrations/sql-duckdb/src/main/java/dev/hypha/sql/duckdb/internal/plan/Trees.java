@@ -96,6 +96,8 @@ final class Trees {
         return condition.isObject() ? List.of(condition) : List.of();
     }
 
+    /// Joins conditions.
+    ///
     /// @param word `AND` or `OR`
     /// @return empty if there are no conditions
     static Optional<JsonNode> joined(String word, List<JsonNode> conditions) {

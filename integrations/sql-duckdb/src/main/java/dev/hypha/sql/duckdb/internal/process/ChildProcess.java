@@ -68,6 +68,8 @@ final class ChildProcess {
         }
     }
 
+    /// Waits for the next frame.
+    ///
     /// @return empty if no frame has come in time
     Optional<Frame> receive(Duration time) throws InterruptedException {
         boolean hadEnded = !reader.isAlive();

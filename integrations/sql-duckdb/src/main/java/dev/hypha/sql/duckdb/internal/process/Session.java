@@ -114,6 +114,8 @@ public final class Session implements AutoCloseable {
                 .toList();
     }
 
+    /// Runs a statement, and hands over its rows.
+    ///
     /// @return whether there are more rows than the limit
     public boolean stream(Statement statement, long rowsMax, RowReceiver receiver) throws InterruptedException {
         return exchange(Kind.RUN, List.of(statement.sql, statement.parameters, rowsMax), statement.place, receiver);
