@@ -34,7 +34,7 @@ class BenchmarksTest {
             ClusterGrowth                                   | of a stop
             DurableSpeed --short                            | submit to result
             CodeSpeed                                       | a metered sieve
-            sql.SqlSpeed                                    | tasks on three nodes
+            sql.SqlSpeed 1 13 15                            | tasks on three nodes
             CoordinationSpeed                               | first write after a killed leader
             ObservationOverhead                             | Processor time of a call
             """)
@@ -52,6 +52,7 @@ class BenchmarksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             RolloutSpeed                          | admitting, running and ending
+            sql.SqlSpeed                          | Q22
             endurance.Endurance --for 20s --seed 1 | all results were right
             """)
     void itsResultsAreRightUnderFaults(String command, String printed) throws Exception {

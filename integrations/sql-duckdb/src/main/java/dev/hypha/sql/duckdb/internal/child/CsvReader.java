@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 final class CsvReader {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][-+0-9.,:TZeE ]*");
 
+    private static final Pattern TOTALS = Pattern.compile("(?i)((grand )?totals?|sum(me)?|gesamt(summe|ergebnis)?):?");
+
     private CsvReader() {}
 
     static List<FileColumn> copy(Path file, TextFormat given, List<String> declared, CleanRows clean)
@@ -36,7 +38,9 @@ final class CsvReader {
             List<CleanRows.Target> columns = unique(names, width).stream()
                     .map(name -> clean.column(file, name))
                     .toList();
+            long totalsLine = 0;
             for (; hasRow; hasRow = rows.next()) {
+ totalsLine = isOfTotals(rows) ? rows.line() : 0;
                 copyRow(rows, columns, filled(header, width), clean);
             }
             List<FileColumn> all = new ArrayList<>();
@@ -54,11 +58,15 @@ final class CsvReader {
                             column.name(),
                             !names.isEmpty(),
                             kinds,
-                            sign.equals(Optional.of(','))));
+                            sign.equals(Optional.of(',')), column.guess().oddValue(), totalsLine));
                 }
             }
             return all;
         }
+    }
+
+    private static boolean isOfTotals(TextRows rows) {
+        return "TtSsGg".chars().anyMatch(letter -> rows.begins(0, (char) letter)) && TOTALS.matcher(rows.text(0)).matches();
     }
 
     /// A CSV file with one column has no separator, and the blanks in it belong to its texts.
@@ -134,7 +142,7 @@ final class CsvReader {
         for (int field = 0; field < size; field++) {
             if (!rows.isEmpty(field) || rows.isQuoted(field)) {
                 String value = rows.text(field);
-                columns.get(field).guess().addField(value);
+                columns.get(field).guess().addField(value, rows.line());
                 clean.write(columns.get(field), value);
             }
         }

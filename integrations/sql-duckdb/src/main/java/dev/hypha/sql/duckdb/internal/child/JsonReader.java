@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.text.TextFormat;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// Copies JSON objects to clean rows: one on each line, one after the other, or all in an array. Their fields are the
 /// columns.
 final class JsonReader {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build(); // as Python writes them
 
     private final Path file;
     private final CleanRows clean;
@@ -71,8 +72,7 @@ final class JsonReader {
                         column.key().getValue(),
                         column.name(),
                         true,
-                        column.guess().kinds(Optional.of('.')),
-                        false))
+                        column.guess().kinds(Optional.of('.')), false, column.guess().oddValue(), 0))
                 .toList();
     }
 
@@ -89,7 +89,7 @@ final class JsonReader {
             if (token != JsonToken.VALUE_NULL) {
                 String value = token.isStructStart() ? nested(json) : json.getText();
                 switch (token) {
-                    case VALUE_STRING -> guess.addText(value);
+                    case VALUE_STRING -> guess.addText(value, line);
                     case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> guess.addNumber(value);
                     case VALUE_TRUE, VALUE_FALSE -> guess.add(Kind.BOOLEAN);
                     default -> guess.add(Kind.NESTED);

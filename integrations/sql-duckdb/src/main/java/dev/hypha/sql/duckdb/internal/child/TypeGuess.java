@@ -16,7 +16,18 @@ final class TypeGuess {
     private static final int LONG_DIGITS = 19;
     private static final int HUGE_DIGITS = 38;
 
+    /// Numbers and dates as spreadsheets show them, such as `(3.25)`, `$5`, `31.01.2026` or `31 Jan 2026`.
+    private static final Pattern ALIKE = Pattern.compile("[-\u2212(]?\\p{Sc}? ?\\p{Nd}[\\p{Nd}.,/'\uFF0E\\h]*[-)%\\p{Sc}]?|[0-9]{1,2}[- ]\\p{L}{3,9}[- ][0-9]{2,4}");
+
+    /// Digits that are rightly a text.
+    private static final Pattern CODE = Pattern.compile("\\+?[0-9]*");
+
+    private static final int SAMPLE = 100;
+
     private long kinds = -1;
+    private int sampled;
+    private int alike;
+    private String oddValue = "";
     private boolean hasPointOnly;
     private boolean hasCommaOnly;
 
@@ -24,7 +35,7 @@ final class TypeGuess {
     private boolean hasUnclearComma;
 
     /// A field of a row, which may be anything.
-    void addField(String value) {
+    void addField(String value, long line) {
         if (value.isEmpty()) {
             return;
         }
@@ -32,12 +43,31 @@ final class TypeGuess {
         if (found == 0) {
             found = ofFraction(value) | ofTime(value) | ofBoolean(value);
         }
+        noteIfOdd(value, found, line);
         add(found);
     }
 
     /// A text of JSON, which is never a number.
-    void addText(String value) {
-        add(ofTime(value));
+    void addText(String value, long line) {
+        long found = ofTime(value);
+        noteIfOdd(value, found, line);
+        add(found);
+    }
+
+    /// Looks at the first values, and at the first one that has no type.
+    private void noteIfOdd(String value, long found, long line) {
+        if (sampled < SAMPLE) {
+            sampled++;
+            alike += found != 0 || ALIKE.matcher(value).matches() ? 1 : 0;
+        }
+        if (found == 0 && oddValue.isEmpty() && !CODE.matcher(value).matches()) {
+            oddValue = "line " + line + " has '" + value.substring(0, Math.min(value.length(), 40)) + "'";
+        }
+    }
+
+    /// See [FileColumn#oddValue].
+    String oddValue() {
+        return alike * 2 >= sampled ? oddValue : "";
     }
 
     /// A number of JSON.

@@ -30,6 +30,8 @@ public final class OpenTable {
     private static final Pattern PLAIN_TYPE =
             Pattern.compile("([A-Z_]+|TIME(STAMP)? WITH TIME ZONE|DECIMAL\\(\\d+,\\d+\\))(\\[])*");
 
+    private static final int ODD_COLUMNS_MAX = 5;
+
     private final FileTable table;
     private final List<DataFile> files;
     private final List<Path> parquet;
@@ -144,6 +146,9 @@ public final class OpenTable {
                         column -> notes.add(
                                 column.file()
                                         + " seems to have no header, so its columns are column1, column2 and so on; declare them, or set the option header=yes"));
+        textColumns.values().stream().limit(1).flatMap(each -> each.parts().stream()).filter(each -> each.totalsLine() > 0).findFirst().ifPresent(column -> notes.add(
+                "line " + column.totalsLine() + " of " + column.file() + " looks like a row of totals, and counts like any other; leave it out by a condition"));
+        textColumns.values().stream().flatMap(each -> each.whyText(table).stream()).limit(ODD_COLUMNS_MAX).forEach(notes::add);
         Set<String> present = columns().stream().map(TableColumn::key).collect(Collectors.toSet());
         table.columns().stream()
                 .filter(each -> !present.contains(each.name().toLowerCase(Locale.ROOT)))

@@ -1,5 +1,6 @@
 package dev.hypha.sql.duckdb.internal.files;
 
+import java.util.Optional;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
@@ -27,6 +28,16 @@ record TextColumn(List<FileColumn> parts) {
                                 .orElse(Kind.TEXT)
                                 .type(),
                         true));
+    }
+
+    /// Warns of a column that a user would take for numbers or dates, but that sorts and compares as texts.
+    Optional<String> whyText(FileTable table) {
+        TableColumn column = describe(table);
+        return parts.stream()
+                .filter(each -> column.guessed() && column.type().equals("VARCHAR") && !each.oddValue().isEmpty())
+                .findFirst()
+                .map(each -> "the column " + column.name() + " compares as text, because in " + each.file() + " " + each.oddValue()
+                        + "; correct that, convert it with try_cast or strptime, or declare it as varchar");
     }
 
     private boolean allAre(Kind kind) {
