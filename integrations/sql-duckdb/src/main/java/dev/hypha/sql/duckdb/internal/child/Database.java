@@ -55,7 +55,8 @@ final class Database {
                 "jdbc_stream_results", "true"));
     }
 
-    /// Opens a new database, so that a query finds nothing of the one before.
+    /// Opens a new database, so that a query finds nothing of the one before. A query binds its files several times,
+    /// and reads them once: only their footers are worth a cache.
     void reset() throws SQLException {
         if (connection != null) {
             connection.close();
@@ -64,7 +65,8 @@ final class Database {
         try (Statement statement = connection.createStatement()) {
             statement.execute("""
                     SET TimeZone = 'UTC'; SET errors_as_json = true; SET allow_persistent_secrets = false;
-                    SET enable_progress_bar_print = false; SET enable_progress_bar = true""");
+                    SET enable_progress_bar_print = false; SET enable_progress_bar = true;
+                    SET parquet_metadata_cache = true; SET enable_external_file_cache = false""");
         }
     }
 

@@ -37,6 +37,10 @@ import java.util.stream.Stream;
 
 /// What a query asks of a worker about its files. Expected refusals are results, so that they keep their codes.
 final class FileFunctions {
+    /// A part is read once. Delta encodings are as small as compression makes it, and take half the time.
+    private static final String PART_OPTIONS =
+            " (FORMAT parquet, PARQUET_VERSION v2, COMPRESSION uncompressed, DICTIONARY_SIZE_LIMIT 256, WRITE_BLOOM_FILTER false)";
+
     /// @param tables those that the callers may read, and whether each is the same on all nodes
     /// @param denied why they may not read others that they have named
     /// @param absent the paths of those that are configured, but do not exist here
@@ -155,7 +159,7 @@ final class FileFunctions {
             throws InterruptedException, IOException {
         Path file = session.folder().resolve("part.parquet");
         String copy = "COPY (" + select.sql() + ") TO " + SqlText.literal(file)
-                + " (FORMAT parquet, WRITE_BLOOM_FILTER false" + System.getProperty("X", "") + ")";
+                + PART_OPTIONS;
         long rows = (Long) Objects.requireNonNull(
                 session.run(Statement.of(copy, select.parameters())).getFirst().getFirst());
         long bytes = Files.size(file);
