@@ -15,6 +15,7 @@ import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.NodeTotals;
 import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskEventPage;
 import dev.hypha.core.TaskPage;
@@ -205,6 +206,14 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.activity", idempotent = true)
     NodeActivity activity() {
         return started().inspection().activity();
+    }
+
+    /// Returns the counters of the node since its start.
+    ///
+    /// @return its slots, process and functions
+    @DistributedFunction(name = "dev.hypha.cluster.totals", idempotent = true)
+    NodeTotals totals() {
+        return started().inspection().totals();
     }
 
     /// Returns ended tasks that the node remembers.

@@ -22,6 +22,7 @@ import dev.hypha.core.NamedTask;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.NodeTotals;
 import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskPage;
 import dev.hypha.core.TaskPast;
@@ -292,6 +293,14 @@ public final class Operator {
     public Answers<NodeActivity> activity() throws InterruptedException {
         Answers<NodeActivity> answers = ask(OperationsCalls.activity(), workers());
         return answers.completedBy(ask(OperationsCalls.load(), answers.older()), NodeActivity::of);
+    }
+
+    /// Asks the workers for their counters: attempts and their durations by function, and the heap after collection.
+    ///
+    /// @return the answers, without the nodes of older versions
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<NodeTotals> totals() throws InterruptedException {
+        return ask(OperationsCalls.totals(), workers()).withoutOlder();
     }
 
     /// Returns the ended tasks that the nodes remember. It needs the permission `read-state`.

@@ -158,6 +158,16 @@ public final class Inspection {
                 functions);
     }
 
+    /// The counters of the node since its start.
+    ///
+    /// @return its slots, process and functions
+    public NodeTotals totals() {
+        return new NodeTotals(
+                node.executions().gate().slots(),
+                NodeTotals.Usage.now(),
+                node.history().attempts());
+    }
+
     /// Which callers avoid this node, because calls fail here that succeed elsewhere.
     ///
     /// @return by function, then by caller

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ final class TaskHistory {
     private final FairRing<Kept> notable = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> others = new FairRing<>(RING_SIZE);
     private final Map<String, Totals> totals = new HashMap<>();
-    private final LongAdder onlyCounted = new LongAdder();
+    private final Map<String, OnlyCounted> onlyCounted = new ConcurrentHashMap<>();
     private long recorded;
 
     /// Threads may lose each other's decrements, which only keeps a few tasks more.
@@ -45,10 +46,14 @@ final class TaskHistory {
         }
     }
 
-    /// The numbers of one function.
+    /// The successes of one function that were not kept.
+    private record OnlyCounted(LongAdder count, LongAdder runMillis) {}
+
+    /// The numbers of the kept tasks of one function.
     private static final class Totals {
         final long[] runMillis = new long[TIMES_KEPT];
         long succeeded;
+        long succeededMillis;
         long failed;
 
         FunctionActivity.Ended summary() {
@@ -71,17 +76,26 @@ final class TaskHistory {
         if (!execution.isListed()) {
             return;
         }
-        boolean isNotable = execution.runMillis() >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
+        long runMillis = execution.runMillis();
+        boolean isNotable = runMillis >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
         if (failure == null && !isNotable && shortTasksLeft <= 0) {
-            onlyCounted.increment();
+            countOnly(execution.function().name(), runMillis);
         } else if (!isRefusal(failure)
                 && !FunctionInfo.isInternal(execution.function().name())) {
             Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
                     .flatMap(family -> family.fanOut(execution.attempt(), true));
-            keep(
-                    new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut),
-                    isNotable,
-                    execution.runMillis());
+            keep(new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut), isNotable, runMillis);
+        }
+    }
+
+    private void countOnly(String function, long runMillis) {
+        @Nullable OnlyCounted counted = onlyCounted.get(function); // computeIfAbsent may lock, also for a present key
+        if (counted == null) {
+            counted = onlyCounted.computeIfAbsent(function, _ -> new OnlyCounted(new LongAdder(), new LongAdder()));
+        }
+        counted.count.increment();
+        if (runMillis > 0) {
+            counted.runMillis.add(runMillis);
         }
     }
 
@@ -106,6 +120,7 @@ final class TaskHistory {
         Totals function = totals.computeIfAbsent(kept.task().function(), _ -> new Totals());
         if (kind == OutcomeKind.SUCCEEDED) {
             function.runMillis[(int) (function.succeeded++ % TIMES_KEPT)] = runMillis;
+            function.succeededMillis += runMillis;
         }
         recorded++;
         if (EndedTask.isFailure(kind)) {
@@ -125,7 +140,31 @@ final class TaskHistory {
 
     /// The number of all tasks that have ended.
     synchronized long count() {
-        return recorded + onlyCounted.sum();
+        return recorded
+                + onlyCounted.values().stream()
+                        .mapToLong(each -> each.count.sum())
+                        .sum();
+    }
+
+    /// Counts the attempts of each function of applications.
+    Map<String, NodeTotals.Attempts> attempts() {
+        Map<String, NodeTotals.Attempts> all = new HashMap<>();
+        synchronized (this) {
+            totals.forEach((name, each) -> all.put(
+                    name,
+                    new NodeTotals.Attempts(each.succeeded, each.failed, Duration.ofMillis(each.succeededMillis))));
+        }
+        onlyCounted.forEach((name, each) -> {
+            NodeTotals.Attempts kept = all.getOrDefault(name, NodeTotals.Attempts.NONE);
+            all.put(
+                    name,
+                    new NodeTotals.Attempts(
+                            kept.succeeded() + each.count.sum(),
+                            kept.failed(),
+                            kept.runTime().plusMillis(each.runMillis.sum())));
+        });
+        all.keySet().removeIf(FunctionInfo::isInternal);
+        return all;
     }
 
     private synchronized List<Kept> all() {

@@ -35,6 +35,7 @@ public final class RuntimeLibrary implements Library {
                 "functions",
                 "load",
                 "activity",
+                "totals",
                 "ended",
                 "past")) {
             all.add(operation(question, Needs.READ_STATE));
