@@ -3,6 +3,7 @@ package dev.hypha.console.spi;
 import dev.hypha.cluster.ClusterRuntime;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The routes, the page and the findings that one library adds to a console.
 ///
@@ -43,6 +44,19 @@ public interface ConsolePart extends AutoCloseable {
     default List<Finding> findings() {
         return List.of();
     }
+
+    /// The same findings with keys that stay, for alerts. A part overrides this if it can have two findings with one
+    /// severity and one link, or knows their node or function.
+    ///
+    /// @return by default [KeyedFinding#of] each of [#findings]
+    default List<KeyedFinding> keyedFindings() {
+        return findings().stream().map(KeyedFinding::of).toList();
+    }
+
+    /// Gives the part the findings of the whole console. Called once, when all parts are open.
+    ///
+    /// @param all returns the current findings about all nodes and of all parts, and does not wait for the cluster
+    default void observe(Supplier<List<KeyedFinding>> all) {}
 
     /// Stops the threads of the part. The console calls this when it closes.
     @Override

@@ -4,8 +4,10 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.Finding;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.console.spi.Page;
 import dev.hypha.console.spi.Route;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +51,7 @@ public final class AllParts implements ConsolePart {
                 all.add(Page.of("jobs", "Jobs", AllParts.class), Page.Group.WORK);
             }
             all.libraries.forEach(part -> part.page().ifPresent(page -> all.add(page, part.pageGroup())));
+            all.libraries.forEach(part -> part.observe(all::keyedFindings));
             return all;
         } catch (RuntimeException e) {
             all.close();
@@ -92,6 +95,14 @@ public final class AllParts implements ConsolePart {
     @Override
     public List<Finding> findings() {
         return libraries.stream().flatMap(part -> part.findings().stream()).toList();
+    }
+
+    @Override
+    public List<KeyedFinding> keyedFindings() {
+        return Stream.concat(
+                        Diagnosis.keyed(watch.workers(), Instant.now()).stream(),
+                        libraries.stream().flatMap(part -> part.keyedFindings().stream()))
+                .toList();
     }
 
     @Override

@@ -93,7 +93,7 @@ final class ClusterWatch {
         return workers().stream().filter(worker -> user.mayRead(worker.id())).toList();
     }
 
-    private List<WorkerState> workers() {
+    List<WorkerState> workers() {
         return runtime.view().nodes().stream()
                 .filter(node -> node.facts().runsCalls())
                 .map(this::stateOf)

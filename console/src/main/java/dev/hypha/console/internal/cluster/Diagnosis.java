@@ -2,6 +2,7 @@ package dev.hypha.console.internal.cluster;
 
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.Finding.Severity;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,11 +23,15 @@ final class Diagnosis {
     private static final int NAMES_MAX = 3;
     private static final double NEARLY_FULL = 0.9;
 
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<KeyedFinding> findings = new ArrayList<>();
 
     private Diagnosis() {}
 
     static List<Finding> of(List<WorkerState> workers, Instant now) {
+        return keyed(workers, now).stream().map(KeyedFinding::finding).toList();
+    }
+
+    static List<KeyedFinding> keyed(List<WorkerState> workers, Instant now) {
         Diagnosis diagnosis = new Diagnosis();
         for (WorkerState worker : workers) {
             diagnosis.membership(worker);
@@ -42,24 +48,28 @@ final class Diagnosis {
         switch (worker.member().state()) {
             case DEAD ->
                 node(
+                        "node-down",
                         Severity.FAILING,
                         worker,
                         "is dead",
                         "It stopped answering. Its idempotent calls with retries run again elsewhere; the others end as lost.");
             case SUSPECT ->
                 node(
+                        "node-down",
                         Severity.FAILING,
                         worker,
                         "does not answer",
                         "Other nodes suspect it, and will declare it dead unless it answers soon.");
             case FENCED ->
                 node(
+                        "node-fenced",
                         Severity.FAILING,
                         worker,
                         "is fenced",
                         "It sees too few nodes for a quorum, and starts no task that is unsafe to run twice.");
             case DRAINING ->
                 node(
+                        "node-draining",
                         Severity.UNUSUAL,
                         worker,
                         "is draining",
@@ -67,9 +77,18 @@ final class Diagnosis {
             case JOINING, ACTIVE -> {
                 worker.silence()
                         .ifPresent(why -> node(
-                                Severity.FAILING, worker, "does not answer", "Its tasks are not shown: " + why + "."));
+                                "node-silent",
+                                Severity.FAILING,
+                                worker,
+                                "does not answer",
+                                "Its tasks are not shown: " + why + "."));
                 if (worker.isCordoned()) {
-                    node(Severity.UNUSUAL, worker, "is cordoned", "It gets no new tasks until it is uncordoned.");
+                    node(
+                            "node-cordoned",
+                            Severity.UNUSUAL,
+                            worker,
+                            "is cordoned",
+                            "It gets no new tasks until it is uncordoned.");
                 }
             }
             case LEFT -> {}
@@ -81,6 +100,7 @@ final class Diagnosis {
         if (!all.isEmpty()) {
             Avoidance first = all.getFirst();
             node(
+                    "node-avoided",
                     Severity.FAILING,
                     worker,
                     "is avoided",
@@ -102,6 +122,7 @@ final class Diagnosis {
         NodeLoad.Machine machine = activity.machine();
         if (machine.heapUsedBytes() > NEARLY_FULL * machine.heapMaxBytes()) {
             node(
+                    "node-memory",
                     Severity.UNUSUAL,
                     worker,
                     "is short of memory",
@@ -110,12 +131,14 @@ final class Diagnosis {
         activity.certificateExpiry().map(end -> Duration.between(now, end)).ifPresent(left -> {
             if (left.isNegative()) {
                 node(
+                        "certificate-expired",
                         Severity.FAILING,
                         worker,
                         "has an expired certificate",
                         "Other nodes refuse its new connections. Issue a new one.");
             } else if (left.compareTo(CERTIFICATE_WARNING) < 0) {
                 node(
+                        "certificate-expiring",
                         Severity.UNUSUAL,
                         worker,
                         "needs a new certificate",
@@ -124,8 +147,15 @@ final class Diagnosis {
         });
     }
 
-    private void node(Severity severity, WorkerState worker, String what, String reason) {
-        findings.add(new Finding(severity, worker.id() + " " + what, reason, "nodes"));
+    private void node(String rule, Severity severity, WorkerState worker, String what, String reason) {
+        Finding finding = new Finding(severity, worker.id() + " " + what, reason, "nodes");
+        findings.add(
+                new KeyedFinding(rule, worker.id().name(), Optional.of(worker.id()), Optional.empty(), 1, finding));
+    }
+
+    private void cluster(String rule, String title, String reason) {
+        Finding finding = new Finding(Severity.UNUSUAL, title, reason, "nodes");
+        findings.add(new KeyedFinding(rule, "", Optional.empty(), Optional.empty(), 1, finding));
     }
 
     private void versions(List<WorkerState> workers) {
@@ -137,11 +167,10 @@ final class Diagnosis {
                 .sorted()
                 .toList();
         if (versions.size() > 1) {
-            findings.add(new Finding(
-                    Severity.UNUSUAL,
+            cluster(
+                    "versions-differ",
                     "Nodes have different versions",
-                    "They run " + String.join(" and ", versions) + ".",
-                    "nodes"));
+                    "They run " + String.join(" and ", versions) + ".");
         }
     }
 
@@ -158,10 +187,9 @@ final class Diagnosis {
         }
         byFunctions.values().stream()
                 .filter(versions -> versions.size() > 1)
-                .forEach(versions -> findings.add(new Finding(
-                        Severity.UNUSUAL,
+                .forEach(versions -> cluster(
+                        "code-differs",
                         "Nodes run different code of the application",
-                        "They have the same functions, and run " + String.join(" and ", versions) + ".",
-                        "nodes")));
+                        "They have the same functions, and run " + String.join(" and ", versions) + "."));
     }
 }

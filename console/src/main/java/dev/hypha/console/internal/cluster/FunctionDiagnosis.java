@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.NodeId;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.Finding.Severity;
+import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionInfo;
 import dev.hypha.core.FunctionWaits;
@@ -44,16 +45,28 @@ final class FunctionDiagnosis {
         functions.keySet().removeIf(FunctionInfo::isInternal); // these run as long as their jobs
     }
 
-    static List<Finding> of(List<WorkerState> workers) {
+    static List<KeyedFinding> of(List<WorkerState> workers) {
         FunctionDiagnosis diagnosis = new FunctionDiagnosis(workers);
         diagnosis.functions.keySet().forEach(diagnosis::findWhatHoldsUp);
-        List<Finding> findings = new ArrayList<>();
+        List<KeyedFinding> findings = new ArrayList<>();
         diagnosis.functions.forEach((name, activity) -> {
-            diagnosis.failing(name, activity.ended()).ifPresent(findings::add);
-            diagnosis.slow(name, activity).ifPresent(findings::add);
-            diagnosis.queued(name, activity).ifPresent(findings::add);
+            diagnosis
+                    .failing(name, activity.ended())
+                    .ifPresent(it -> findings.add(
+                            keyed("function-fails", name, activity.ended().failedRecently(), it)));
+            // A function without a success may well take that long.
+            String slow = activity.ended().usual().isPresent() ? "task-stuck" : "task-long";
+            diagnosis.slow(name, activity).ifPresent(it -> findings.add(keyed(slow, name, 1, it)));
+            diagnosis
+                    .queued(name, activity)
+                    .ifPresent(it -> findings.add(
+                            keyed("function-waits", name, activity.load().queued(), it)));
         });
         return findings;
+    }
+
+    private static KeyedFinding keyed(String rule, String function, long count, Finding finding) {
+        return new KeyedFinding(rule, function, Optional.empty(), Optional.of(function), count, finding);
     }
 
     static String withoutPackages(String text) {

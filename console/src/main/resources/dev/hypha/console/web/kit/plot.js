@@ -8,13 +8,15 @@ const COMPACT = new Intl.NumberFormat("en", { notation: "compact", maximumFracti
 const seconds = (instant) => Date.parse(instant) / 1000;
 
 /**
- * points: objects with an instant "at"; series: { key, label, color, stepped }; marks: { at, label, color }.
+ * points: objects with an instant "at"; series: { key, label, color, stepped, thin }; marks: { at, label, color };
+ * spans of time to shade: { from, to, color }; band: the keys of an upper and a lower series, between which it is shaded;
+ * top: the least upper end of the axis.
  * Colours are names of the style sheet: accent, good, warn, bad, muted.
  */
-export function Plot({ title, points, series, marks = [], format = COMPACT.format }) {
+export function Plot({ title, points, series, marks = [], spans = [], band, top = 1, format = COMPACT.format }) {
   const box = useRef();
   const state = useRef({}).current;
-  state.marks = marks;
+  Object.assign(state, { marks, spans, band, top });
   useEffect(() => {
     const element = box.current;
     state.plot = new uPlot(options(element, series, format, state), [[], ...series.map(() => [])], element);
@@ -50,7 +52,7 @@ function options(element, series, format, state) {
     cursor: { y: false, drag: { x: false } },
     scales: {
       x: { range: (_, min, max) => (max == null ? [null, null] : [Math.min(min, max - 10), max]) },
-      y: { range: (_, min, max) => [0, Math.max(1, max * 1.1)] },
+      y: { range: (_, min, max) => [0, Math.max(state.top, max * 1.1) || 1] },
     },
     axes: [
       { ...axis, size: 28, space: 80, values: (_, all) => all.map(time) },
@@ -60,15 +62,34 @@ function options(element, series, format, state) {
       { label: "at", value: pointedOrLatest(time) },
       ...series.map((it) => ({
         label: it.label,
-        width: 2,
+        width: it.thin ? 1 : 2,
         stroke: () => color(element, it.color ?? "accent"),
         points: { show: false },
         value: pointedOrLatest(format),
         ...(it.stepped && { paths: uPlot.paths.stepped({ align: 1 }) }),
       })),
     ],
-    hooks: { draw: [(plot) => drawMarks(plot, element, state.marks)] },
+    bands: state.band ? [bandOf(element, series, state.band)] : [],
+    hooks: { draw: [(plot) => drawSpans(plot, element, state.spans), (plot) => drawMarks(plot, element, state.marks)] },
   };
+}
+
+const faint = (element, name) => `color-mix(in srgb, ${color(element, name)} 16%, transparent)`;
+
+function bandOf(element, series, keys) {
+  const places = keys.map((key) => series.findIndex((it) => it.key === key));
+  return { series: places.map((it) => it + 1), fill: () => faint(element, series[places[0]].color) };
+}
+
+function drawSpans(plot, element, spans) {
+  const { ctx, bbox } = plot;
+  const x = (at) => Math.min(Math.max(plot.valToPos(seconds(at), "x", true), bbox.left), bbox.left + bbox.width);
+  ctx.save();
+  for (const span of spans) {
+    ctx.fillStyle = faint(element, span.color);
+    ctx.fillRect(x(span.from), bbox.top, Math.max(2, x(span.to) - x(span.from)), bbox.height);
+  }
+  ctx.restore();
 }
 
 function drawMarks(plot, element, marks) {

@@ -2,10 +2,12 @@
 import { html, useApi, clock, count, Badge, Empty, Facts, Loaded, Plot } from "hypha";
 
 const FINDINGS_MAX = 50;
+const ALERTS_MAX = 10;
 
-export default function Now() {
+export default function Now({ session }) {
   return html`
     <h1>Now</h1>
+    ${session.pages.some((it) => it.name === "alerts") && html`<${Alerts} />`}
     <${Loaded} from=${useApi("overview")}>${(now) => html`
       <${Facts} large of=${{
         "Nodes that answer": `${now.nodesAnswering} of ${now.nodes}`,
@@ -18,6 +20,20 @@ export default function Now() {
       <${Plots} />
       <${Events} />`}
     <//>`;
+}
+
+function Alerts() {
+  const { alerts = [], total = 0 } = useApi("alerts", { state: "open", limit: ALERTS_MAX }).data ?? {};
+  return total > 0 && html`<section>
+    <h2>Alerts</h2>
+    <ul class="entries">${alerts.map((it) => html`
+      <li key=${it.id}>
+        ${it.silencedBy ? html`<${Badge} state="silenced" tone="plain" />` : html`<${Badge} state=${it.severity} />`}
+        <div><a href="#/alerts/${it.id}"><b>${it.title}</b></a><p class="muted">Since ${clock(it.since)}. ${it.reason}</p></div>
+      </li>`)}
+    </ul>
+    ${total > alerts.length && html`<p class="muted"><a href="#/alerts">and ${total - alerts.length} more</a></p>`}
+  </section>`;
 }
 
 function Findings({ all }) {
