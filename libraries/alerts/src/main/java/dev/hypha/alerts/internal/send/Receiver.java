@@ -1,0 +1,36 @@
+package dev.hypha.alerts.internal.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.console.spi.Finding;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Where alerts are sent.
+///
+/// @param url may contain a secret, so messages use [#name]
+/// @param tokenFile has a bearer token, and is read for each request
+/// @param least the least severity that it wants
+public record Receiver(Kind kind, URI url, Optional<Path> tokenFile, Finding.Severity least) {
+    /// The protocol.
+    public enum Kind {
+        WEBHOOK,
+        ALERTMANAGER
+    }
+
+    /// A name without secrets, which is the same in all consoles.
+    public String name() {
+        return kind.name().toLowerCase(Locale.ROOT) + " " + url.getHost() + " ("
+                + UUID.nameUUIDFromBytes(url.toString().getBytes(UTF_8))
+                        .toString()
+                        .substring(0, 8) + ")";
+    }
+
+    @Override
+    public String toString() {
+        return name();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.hypha.alerts.replay;
+
+import dev.hypha.text.TextFormat;
+import dev.hypha.text.TextRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Reads the rows of a file that have data, by column.
+final class Columns {
+    private Columns() {}
+
+    /// Rows of words above the data are headers, of which the last one counts: CloudWatch writes five.
+    static List<Column> read(Path file, TextFormat format) throws IOException {
+        List<List<String>> columns = new ArrayList<>();
+        List<Long> lines = new ArrayList<>();
+        List<String> header;
+        try (TextRows rows = TextRows.open(file, format)) {
+            header = rows.header();
+            while (rows.next()) {
+                List<String> cells = IntStream.range(0, rows.size())
+                        .mapToObj(i -> rows.text(i).strip())
+                        .toList();
+                if (cells.equals(header)
+                        || (rows.begins(0, '#') && !cells.getFirst().startsWith("##"))) {
+                    continue; // files that were joined repeat their header
+                }
+                if (lines.isEmpty() && isHeader(cells)) {
+                    header = cells;
+                    continue;
+                }
+                int width = Math.max(header.size(), columns.size());
+                if (width > 1
+                        && cells.stream().skip(width).anyMatch(it -> !it.isEmpty())
+                        && (!header.isEmpty() || !lines.isEmpty())) {
+                    throw new ReplayException("line " + rows.line() + " of " + file + " cannot be read: '"
+                            + rows.shown() + "' has more than " + width
+                            + " columns; put cells that contain the separator in quotes");
+                }
+                while (columns.size() < cells.size()) {
+                    columns.add(new ArrayList<>(Collections.nCopies(lines.size(), "")));
+                }
+                for (int i = 0; i < columns.size(); i++) {
+                    columns.get(i).add(i < cells.size() ? cells.get(i) : "");
+                }
+                lines.add(rows.line());
+            }
+        }
+        List<String> names = header;
+        return IntStream.range(0, columns.size())
+                .mapToObj(i ->
+                        new Column(file, i + 1, i < names.size() ? names.get(i).strip() : "", columns.get(i), lines))
+                .toList();
+    }
+
+    private static boolean isHeader(List<String> cells) {
+        String first = cells.stream().filter(it -> !it.isEmpty()).findFirst().orElse("a");
+        return !Character.isDigit(first.charAt(0))
+                && cells.stream()
+                        .noneMatch(it ->
+                                WrittenTime.parse(it).isPresent() || (TimeColumn.isNumber(it) && it.length() >= 10));
+    }
+}

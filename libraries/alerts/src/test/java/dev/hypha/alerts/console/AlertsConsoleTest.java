@@ -1,0 +1,250 @@
+package dev.hypha.alerts.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.testkit.cluster.ClusterSetup;
+import dev.hypha.testkit.cluster.ClusterTransport;
+import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Alerts in real consoles, with real receivers on loopback.
+@Timeout(240)
+class AlertsConsoleTest {
+    private static final Path ALERTMANAGER = Path.of("/usr/bin/prometheus-alertmanager");
+
+    private static TestCluster cluster;
+
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private Webhook webhook;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void startCluster() {
+        cluster = TestCluster.start(1, ClusterTransport.TCP, 1, new ClusterSetup.None());
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void startWebhook() throws IOException {
+        webhook = new Webhook();
+    }
+
+    @AfterEach
+    void stopWebhook() {
+        webhook.close();
+    }
+
+    private String toWebhook() {
+        return "receivers: [{webhook: '" + webhook.url() + "'}]\n";
+    }
+
+    private TestConsole stored() {
+        return new TestConsole(cluster.client(), failing, toWebhook() + "store: {path: '" + folder + "'}");
+    }
+
+    @Test
+    void aWebhookThatFailsGetsEachStateOfAnAlertUnderOneId() throws Exception {
+        Path token = Files.writeString(folder.resolve("token"), "t0ken\r\n");
+        webhook.status = 503;
+        try (TestConsole console = new TestConsole(
+                cluster.client(),
+                failing,
+                "receivers: [{webhook: '" + webhook.url() + "', token-file: '" + token + "'}]")) {
+            failing.add("disk");
+            String id = console.await("disk", "open").path("id").asText();
+            Await.until(() -> webhook.requests.size() >= 2
+                    && console.get("overview").toString().contains("status 503"));
+            webhook.status = 200;
+            Await.until(() -> !webhook.confirmed().isEmpty());
+            failing.clear();
+            Await.until(() -> webhook.confirmed().size() == 2);
+
+            assertEquals(List.of("disk open", "disk ended"), webhook.confirmed());
+            assertEquals(
+                    List.of(id + "-open-failing", id + "-ended"),
+                    webhook.requests.stream()
+                            .map(Webhook.Request::key)
+                            .distinct()
+                            .toList());
+            assertTrue(webhook.requests.stream()
+                    .allMatch(it -> it.body().path("id").asText().equals(id)
+                            && it.authorization().equals("Bearer t0ken")));
+            assertTrue(webhook.requests.getLast().body().path("text").asText().contains("&lt;b&gt;"));
+            assertTrue(console.await("disk", "ended").hasNonNull("until"));
+        }
+    }
+
+    @Test
+    void anAlertKeepsItsIdOverARestartAndIsStillSentIfItWasNot() throws Exception {
+        webhook.status = 500;
+        failing.add("disk");
+        String id;
+        try (TestConsole first = stored()) {
+            id = first.await("disk", "open").path("id").asText();
+            Await.until(() -> first.get("alerts").path("series").asInt() > 0);
+            first.post("silences", "{'node': 'other', 'forSeconds': 3600}");
+        }
+        webhook.status = 200;
+
+        try (TestConsole second = stored()) {
+            assertTrue(second.get("alerts").path("series").asInt() > 0);
+            assertEquals("other", second.get("silences").at("/silences/0/node").asText());
+            Await.until(() -> !webhook.confirmed().isEmpty());
+            failing.clear();
+
+            assertEquals(id, second.await("disk", "ended").path("id").asText());
+            assertEquals(1, second.get("alerts").path("total").asInt());
+        }
+    }
+
+    @Test
+    void aStoreThatCannotBeUsedIsReportedAndAlertsAreSent() throws Exception {
+        Path file = Files.writeString(folder.resolve("file"), "");
+        failing.add("disk");
+        try (TestConsole console =
+                new TestConsole(cluster.client(), failing, toWebhook() + "store: {path: '" + file + "'}")) {
+            Await.until(() -> webhook.confirmed().equals(List.of("disk open")));
+
+            assertTrue(console.get("alerts").at("/problems/0").asText().startsWith("HYP-ALERT-004"));
+        }
+    }
+
+    @Test
+    void aSilenceHasAnAuthorAndAnEndAfterWhichTheAlertIsSent() throws Exception {
+        try (TestConsole console = new TestConsole(cluster.client(), failing, toWebhook())) {
+            for (String wrong : List.of(
+                    "{'rule': '*'}",
+                    "{'rule': '*', 'forSeconds': 0}",
+                    "{'rule': '*', 'forSeconds': 99999999}",
+                    "{'forSeconds': 60}")) {
+                assertEquals(
+                        "HYP-API-001",
+                        console.post("silences", wrong).path("code").asText(),
+                        wrong);
+            }
+            JsonNode silence =
+                    console.post("silences", "{'rule': 'library-*', 'forSeconds': 3600, 'comment': 'planned'}");
+            failing.add("brief");
+            assertEquals(
+                    "spiffe://test/client/ada",
+                    console.await("brief", "open").path("silencedBy").asText());
+            failing.clear();
+            console.await("brief", "ended");
+            failing.add("lasting");
+            console.await("lasting", "open");
+
+            console.post("silences/" + silence.path("id").asText() + "/end", "");
+
+            Await.until(() -> !webhook.confirmed().isEmpty());
+            assertEquals(List.of("lasting open"), webhook.confirmed());
+        }
+    }
+
+    @Test
+    void ofTwoConsolesOneSendsAndWithoutAQuorumBothDo() throws Exception {
+        ClusterSetup setup = (_, node) -> node.coordination(Map.of("algorithm", "single", "members", "node-1"));
+        try (TestCluster two = TestCluster.start(3, ClusterTransport.TCP, 1, setup);
+                TestConsole second = new TestConsole(two.runtime("node-2"), failing, toWebhook());
+                TestConsole third = new TestConsole(two.runtime("node-3"), failing, toWebhook())) {
+            Await.until(() -> second.sends() != third.sends()
+                    && Coordination.of(two.client()).locks().stream()
+                            .anyMatch(it -> it.waiters().size() == 1));
+            TestConsole follower = second.sends() ? third : second;
+            failing.add("disk");
+            assertEquals(
+                    second.await("disk", "open").get("id"),
+                    third.await("disk", "open").get("id"));
+            Await.until(() -> !webhook.confirmed().isEmpty());
+            follower.post("silences", "{'node': 'elsewhere', 'forSeconds': 60}");
+            Await.until(() -> second.get("silences").equals(third.get("silences")));
+            failing.clear();
+            follower.await("disk", "ended");
+            Await.until(() -> webhook.confirmed().contains("disk ended"));
+            assertEquals(List.of("disk open", "disk ended"), webhook.confirmed());
+
+            two.kill("node-1");
+
+            Await.until(() -> webhook.confirmed().stream()
+                            .filter("Locks and registers are not available open"::equals)
+                            .count()
+                    == 2);
+        }
+    }
+
+    @Test
+    void aRealAlertmanagerShowsAndResolvesAnAlert() throws Exception {
+        assumeTrue(Files.isExecutable(ALERTMANAGER), "needs prometheus-alertmanager");
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        Path config = Files.writeString(folder.resolve("am.yml"), """
+                route: {receiver: hook, group_wait: 0s, group_interval: 200ms}
+                receivers: [{name: hook, webhook_configs: [{url: '%s', send_resolved: true}]}]
+                """.formatted(webhook.url()));
+        String url = "http://127.0.0.1:" + port;
+        Process server = new ProcessBuilder(
+                        ALERTMANAGER.toString(),
+                        "--config.file=" + config,
+                        "--storage.path=" + folder,
+                        "--web.listen-address=127.0.0.1:" + port,
+                        "--cluster.listen-address=")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("am.log").toFile())
+                .start();
+        failing.add("disk");
+        try (TestConsole console = new TestConsole(
+                cluster.client(),
+                failing,
+                "console-url: https://ops.example.org/hypha\nreceivers: [{alertmanager: '" + url + "'}]")) {
+            String id = console.await("disk", "open").path("id").asText();
+            Callable<JsonNode> shown =
+                    () -> TestConsole.send(HttpRequest.newBuilder(URI.create(url + "/api/v2/alerts")));
+            Await.until(() -> !webhook.requests.isEmpty());
+
+            JsonNode alert = shown.call().get(0);
+            assertEquals(id, alert.at("/labels/id").asText());
+            assertEquals("critical", alert.at("/labels/severity").asText());
+            assertEquals("disk", alert.at("/annotations/summary").asText());
+            assertEquals(
+                    "https://ops.example.org/hypha/#/alerts/" + id,
+                    alert.path("generatorURL").asText());
+
+            failing.clear();
+            Await.until(() ->
+                    webhook.requests.getLast().body().path("status").asText().equals("resolved"));
+            assertTrue(shown.call().isEmpty());
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+}
