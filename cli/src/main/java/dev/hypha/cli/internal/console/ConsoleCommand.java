@@ -1,5 +1,7 @@
 package dev.hypha.cli.internal.console;
 
+import dev.hypha.alerts.console.AlertSettings;
+import dev.hypha.alerts.console.AlertsConsole;
 import dev.hypha.cli.internal.support.ClusterCommand;
 import dev.hypha.cli.internal.support.ListenAddress;
 import dev.hypha.cli.internal.support.Surroundings;
@@ -17,8 +19,10 @@ import dev.hypha.spi.internal.Services;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,6 +87,17 @@ final class ConsoleCommand extends ClusterCommand {
     @Option(names = "--insecure-http", description = "Allow plain HTTP beyond loopback.")
     private boolean insecureHttp;
 
+    @Option(
+            names = "--alerts",
+            paramLabel = "FILE",
+            description = "The receivers, thresholds and store of alerts; see docs/alerts.md.")
+    private @Nullable Path alerts;
+
+    @Option(names = "--no-alerts", description = "Raise no alerts, and store nothing.")
+    private boolean noAlerts;
+
+    private AlertSettings alertSettings = AlertSettings.DEFAULT;
+
     ConsoleCommand(Surroundings surroundings) {
         super(surroundings);
     }
@@ -95,6 +110,10 @@ final class ConsoleCommand extends ClusterCommand {
         if (userHeader == null && !proxies.isEmpty()) {
             throw wrong("--proxy needs --user-header, the header in which the proxy names the user");
         }
+        if (alerts != null && noAlerts) {
+            throw wrong("--alerts and --no-alerts contradict each other");
+        }
+        alertSettings = alerts == null ? AlertSettings.DEFAULT : AlertSettings.load(alerts);
         // Limits of the JDK's server, for the whole JVM: the seconds for sending a request, and the connections.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
         System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "2048");
@@ -129,6 +148,10 @@ final class ConsoleCommand extends ClusterCommand {
         ConsoleBuilder builder =
                 Console.builder(runtime).listen(ListenAddress.parse(listen, this, Console.DEFAULT_PORT));
         urls.forEach(builder::url);
+        if (!noAlerts) {
+            AlertSettings kept = alertSettings.orInFolder(stateFolder());
+            builder.part(new AlertsConsole(urls.isEmpty() ? kept : kept.orLinkingTo(urls.getFirst())));
+        }
         if (tokens != null) {
             builder.tokens(tokens);
         }
@@ -143,6 +166,19 @@ final class ConsoleCommand extends ClusterCommand {
             builder.https(certificate, key);
         }
         return insecureHttp ? builder.insecure() : builder;
+    }
+
+    private Path stateFolder() {
+        return folderIn("XDG_STATE_HOME")
+                .or(() -> folderIn("HOME").filter(Files::isWritable).map(home -> home.resolve(".local/state")))
+                .map(it -> it.resolve("hypha"))
+                .orElse(surroundings().folder().resolve("hypha-state"));
+    }
+
+    private Optional<Path> folderIn(String variable) {
+        return Optional.ofNullable(surroundings().environment().get(variable))
+                .filter(it -> !it.isBlank())
+                .map(Path::of);
     }
 
     private static void stop(Console console, ClusterRuntime runtime) {
