@@ -1,5 +1,7 @@
 package dev.hypha.samples.dev;
 
+import dev.hypha.alerts.console.AlertSettings;
+import dev.hypha.alerts.console.AlertsConsole;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.console.ConsoleBuilder;
@@ -42,6 +44,9 @@ public final class Dev implements Callable<Integer> {
             description = "Jars, folders of classes or a module to deploy, and again when they change.")
     private List<String> units = List.of();
 
+    @Option(names = "--alerts", paramLabel = "FILE", description = "The receivers and thresholds of alerts.")
+    private Optional<Path> alerts = Optional.empty();
+
     private Dev() {}
 
     /// Runs the cluster.
@@ -67,8 +72,15 @@ public final class Dev implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             return fail("--unit: " + e.getMessage(), CommandLine.ExitCode.USAGE);
         }
+        AlertSettings settings;
         try {
-            run(watched);
+            // Like all else of a dev cluster, its alerts end with it.
+            settings = alerts.map(AlertSettings::load).orElse(AlertSettings.DEFAULT);
+        } catch (IllegalArgumentException e) {
+            return fail(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
+        }
+        try {
+            run(watched, settings);
             return CommandLine.ExitCode.OK;
         } catch (IOException | UncheckedIOException e) {
             return fail(String.valueOf(e.getMessage()), CommandLine.ExitCode.SOFTWARE);
@@ -80,7 +92,7 @@ public final class Dev implements Callable<Integer> {
         return code;
     }
 
-    private void run(List<DevUnits.Watched> watched) throws IOException, InterruptedException {
+    private void run(List<DevUnits.Watched> watched, AlertSettings settings) throws IOException, InterruptedException {
         System.out.println("Starting " + Finding.text(nodes, "worker") + " ...");
         DevCluster cluster = DevCluster.start(nodes);
         ClusterRuntime runtime = ClusterRuntime.builder()
@@ -91,8 +103,10 @@ public final class Dev implements Callable<Integer> {
                 .connectTimeout(Duration.ofMinutes(1))
                 .start();
         String token = Tokens.random();
-        Console console = listen(
-                Console.builder(runtime).token("developer", token).part((_, _) -> new DevPart(cluster, runtime)));
+        Console console = listen(Console.builder(runtime)
+                .token("developer", token)
+                .part((_, _) -> new DevPart(cluster, runtime))
+                .part(new AlertsConsole(settings)));
         System.out.printf("%n  %s#token=%s%n%n", console.address(), token);
         System.out.println(
                 "Open this address. The screen 'Dev cluster' has a button that kills a node. Ctrl-C ends everything.");

@@ -16,7 +16,16 @@ import org.slf4j.LoggerFactory;
 final class Shop {
     private static final Logger LOG = LoggerFactory.getLogger(Shop.class);
 
+    /// By which factor this worker's payments are slower than usual.
+    private static volatile int slowdown = 1;
+
     private Shop() {}
+
+    /// Makes [#charge] slower on the worker that runs this, or as fast as usual with 1.
+    @DistributedFunction(idempotent = true)
+    static void slowDown(int factor) {
+        slowdown = factor;
+    }
 
     /// Names a call, and lets another worker repeat it if its own is killed.
     static <R> Call<R> forOrder(int order, Call<R> call) {
@@ -36,7 +45,7 @@ final class Shop {
     @DistributedFunction(idempotent = true)
     static long charge(int order) throws InterruptedException {
         LOG.info("charging the card of order {}", order);
-        Thread.sleep(100 + Math.floorMod(order * 37, 200));
+        Thread.sleep(slowdown * (100L + Math.floorMod(order * 37, 200)));
         if (order % 50 == 7 && TaskContext.current().attempt() == 1) {
             throw new IllegalStateException("the card of order " + order + " was declined");
         }

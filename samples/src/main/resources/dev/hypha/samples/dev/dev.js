@@ -19,6 +19,12 @@ export default function Dev() {
           ]} />
       </section>
       <section>
+        <h2>Cause an alert</h2>
+        <p>Make <code>Shop.charge</code> five times slower on one worker. Within a minute, one <a href="#/alerts">alert</a> names both.</p>
+        <${Action} run=${() => post(`dev/workers/${workers.at(-1).name}/slow`)}>Slow down ${workers.at(-1).name}<//>
+        <${Action} run=${() => post(`dev/workers/${workers.at(-1).name}/slow?factor=1`)}>Let it recover<//>
+      </section>
+      <section>
         <h2>Run a graph job</h2>
         <p>This job keeps the processors busy for a minute or more. If you kill a worker, it continues from its last checkpoint.</p>
         <pre>${job}</pre>
