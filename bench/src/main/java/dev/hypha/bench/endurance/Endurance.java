@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,6 +43,9 @@ public final class Endurance implements Callable<Integer> {
 
     @Option(names = "--nodes", paramLabel = "N")
     private int nodes = 5;
+
+    @Option(names = "--record", paramLabel = "FOLDER")
+    private @Nullable Path recorded;
 
     /// Reads a duration as job files write it.
     static final class DurationOption implements CommandLine.ITypeConverter<Duration> {
@@ -74,7 +78,8 @@ public final class Endurance implements Callable<Integer> {
                         SoakRounds.inProcess(nodes, seed, (name, node) -> configure(name, node, folder.path()));
                 RunningWorkload locks = new RunningWorkload(new LockWorkload(soak.client()));
                 RunningWorkload durable = new RunningWorkload(new DurableWorkload(soak.client()));
-                RunningWorkload stream = new RunningWorkload(new StreamWorkload(soak.client(), folder.path()))) {
+                RunningWorkload stream = new RunningWorkload(new StreamWorkload(soak.client(), folder.path()));
+                Recording _ = recorded == null ? null : new Recording(recorded)) {
             Resources resources = new Resources(folder.path());
             return run(soak, List.of(locks, durable, stream), resources) && judge(resources) ? 0 : 1;
         }
