@@ -21,9 +21,10 @@ final class Columns {
         try (TextRows rows = TextRows.open(file, format)) {
             header = rows.header();
             while (rows.next()) {
-                List<String> cells = IntStream.range(0, rows.size())
-                        .mapToObj(i -> rows.text(i).strip())
-                        .toList();
+                List<String> cells = new ArrayList<>(rows.size());
+                for (int i = 0; i < rows.size(); i++) {
+                    cells.add(rows.text(i).strip());
+                }
                 if (cells.equals(header)
                         || (rows.begins(0, '#') && !cells.getFirst().startsWith("##"))) {
                     continue; // files that were joined repeat their header
@@ -34,6 +35,7 @@ final class Columns {
                 }
                 int width = Math.max(header.size(), columns.size());
                 if (width > 1
+                        && cells.size() > width
                         && cells.stream().skip(width).anyMatch(it -> !it.isEmpty())
                         && (!header.isEmpty() || !lines.isEmpty())) {
                     throw new ReplayException("line " + rows.line() + " of " + file + " cannot be read: '"

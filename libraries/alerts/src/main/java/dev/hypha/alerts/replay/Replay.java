@@ -97,15 +97,26 @@ public record Replay(Series series, List<Assessment> assessments) {
         for (int i = 0; i < assessments.size(); i++) {
             Series.Sample sample = series.samples().get(i);
             Assessment it = assessments.get(i);
-            out.append(sample.time() + "," + plain(BigDecimal.valueOf(sample.value())) + ","
-                    + plain(BigDecimal.valueOf((long) (it.score() * 1e6), 6)) + ","
-                    + plain(BigDecimal.valueOf(it.low()).round(DIGITS)) + ","
-                    + plain(BigDecimal.valueOf(it.high()).round(DIGITS)) + "\n");
+            // Cut off, so that no score is rounded up to that of an alert.
+            double score = Math.floor(it.score() * 1e6) / 1e6;
+            out.append(sample.time() + "," + plain(sample.value()) + "," + plain(score) + "," + plain(rounded(it.low()))
+                    + "," + plain(rounded(it.high())) + "\n");
         }
     }
 
-    private static String plain(BigDecimal number) {
-        BigDecimal shortest = number.stripTrailingZeros();
+    /// A `BigDecimal` takes longer than the detector, so usual numbers do without one.
+    private static double rounded(double number) {
+        return number == 0 || (Math.abs(number) >= 1 && Math.abs(number) < 1e9)
+                ? Math.rint(number * 1e6) / 1e6
+                : BigDecimal.valueOf(number).round(DIGITS).doubleValue();
+    }
+
+    private static String plain(double number) {
+        String text = Double.toString(number + 0.0); // the sum has no negative zero
+        if (text.indexOf('E') < 0) {
+            return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
+        }
+        BigDecimal shortest = new BigDecimal(text).stripTrailingZeros();
         return Math.abs(shortest.scale()) > 20 ? shortest.toString() : shortest.toPlainString();
     }
 

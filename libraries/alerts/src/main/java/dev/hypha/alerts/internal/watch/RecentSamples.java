@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /// The latest samples of a series with their expected ranges: for plots, and to teach a new detector after a restart.
 final class RecentSamples {
-    static final int CAPACITY = 240;
+    static final int CAPACITY = 180;
 
     private final long[] millis = new long[CAPACITY];
     private final float[] numbers = new float[3 * CAPACITY];
