@@ -46,6 +46,7 @@ class ScenariosTest {
     }
 
     @Test
+    @Tag("long")
     void theFaultsOfASmallClusterAreFoundToo() throws Exception {
         ClusterFault.Result result = ClusterFault.dayWithAll(watched, SEED);
 
@@ -79,6 +80,7 @@ class ScenariosTest {
     }
 
     @Test
+    @Tag("long")
     void aNightlyPeakRaisesNoneOnItsThirdDay() throws Exception {
         WatchedCluster small = new WatchedCluster(2, 1, SEED);
         Runnable nightly = () -> {
@@ -106,6 +108,7 @@ class ScenariosTest {
     }
 
     @Test
+    @Tag("long")
     void lastingFailuresAreNeverAccepted() throws Exception {
         minutes(30);
         cluster.functions.getFirst().failing = 0.3;
