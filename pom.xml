@@ -67,6 +67,7 @@
     <module>libraries/units-console</module>
     <module>integrations/sql-duckdb</module>
     <module>libraries/sql-console</module>
+    <module>libraries/alerts</module>
     <module>libraries/stream</module>
     <module>fuzz</module>
     <module>libraries/stream-rocksdb</module>

@@ -176,6 +176,16 @@
       <artifactId>tpch</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>alerts</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.randomcutforest</groupId>
+      <artifactId>randomcutforest-core</artifactId>
+      <version>4.4.0</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -238,6 +238,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>alerts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>durable</artifactId>
         <version>${project.version}</version>
       </dependency>

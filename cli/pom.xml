@@ -192,6 +192,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>alerts</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>stream</artifactId>
       <version>${project.version}</version>
     </dependency>

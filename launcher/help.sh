@@ -90,6 +90,7 @@ has a task that hangs and some that fail, and the console has a button that kill
 no process or file remains.
 
   --class-path JARS  your own functions, separated as in a Java class path
+  --alerts FILE      the receivers and thresholds of alerts (docs/alerts.md)
   --unit [NAME=]FILES
                      jars, folders of classes or a WebAssembly module to deploy, and again whenever they change
   --nodes N          how many workers, 1 to 16 (default 3)
@@ -187,6 +188,9 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
   code        shared values, units and WebAssembly, against plain calls, a bare socket and bare Endive
   sql [NUMBER...]
               the queries of TPC-H on one node and on three, against bare DuckDB
+  alerts [FOLDER]
+              incidents found and false alerts, against a baseline, a Random Cut Forest and nearest shapes; also on the
+              metrics of 'soak --record FOLDER'; the cost of watching
   shared      10,000 calls that read one value of 50 MB, against Hazelcast's near cache
   coordination
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls
@@ -233,6 +237,7 @@ prints the calls concerned and how to run that round again.
   --in-process      run all nodes in one JVM instead of processes, which is faster
   --for DURATION    run for a time such as 1h or 7d, in one JVM, and also load a stream, locks and durable calls;
                     fail too if live heap, threads, descriptors or disk keep growing
+  --record FOLDER   with --for: write the JVM's metrics as CSV files, for 'alerts replay' and 'bench alerts'
 END
 }
 

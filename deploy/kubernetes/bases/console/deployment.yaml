@@ -31,6 +31,9 @@ spec:
               value: tcp://hypha-0.hypha:7101,tcp://hypha-1.hypha:7101,tcp://hypha-2.hypha:7101
             - name: HYPHA_SECURITY_DIRECTORY
               value: /etc/hypha/tls
+            # Alerts outlive a restart of the container. To outlive the pod, they need a volume or a shared store.
+            - name: XDG_STATE_HOME
+              value: /tmp
           ports:
             - {name: https, containerPort: 7100}
           # It listens only after it has reached a node, so a liveness probe would depend on the cluster.

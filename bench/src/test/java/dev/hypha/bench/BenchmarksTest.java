@@ -47,12 +47,13 @@ class BenchmarksTest {
         check("org.openjdk.jmh.Main -f 0 -wi 0 -i 1 -r 1ms -foe true", "PlacementBenchmark");
     }
 
-    /// These wait for leases to expire.
+    /// These wait for leases to expire, or simulate a day.
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             RolloutSpeed                          | admitting, running and ending
             sql.SqlSpeed                          | Q22
+            alerts.AlertQuality                   | points a second
             endurance.Endurance --for 20s --seed 1 | all results were right
             """)
     void itsResultsAreRightUnderFaults(String command, String printed) throws Exception {

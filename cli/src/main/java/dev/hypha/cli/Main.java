@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import dev.hypha.cli.internal.alert.AlertGroup;
 import dev.hypha.cli.internal.ca.CaGroup;
 import dev.hypha.cli.internal.cert.CertGroup;
 import dev.hypha.cli.internal.console.ConsoleGroup;
@@ -29,6 +30,7 @@ public final class Main {
             new TaskGroup(),
             new SqlGroup(),
             new ConsoleGroup(),
+            new AlertGroup(),
             new CaGroup(),
             new CertGroup(),
             new PolicyGroup(),

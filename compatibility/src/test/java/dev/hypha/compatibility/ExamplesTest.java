@@ -34,6 +34,8 @@ class ExamplesTest {
                     Stream.of(
                                     "dev.hypha",
                                     "dev.hypha.Outcome",
+                                    "dev.hypha.alerts.console",
+                                    "dev.hypha.alerts.detect",
                                     "dev.hypha.annotations",
                                     "dev.hypha.blobs",
                                     "dev.hypha.checkpoint",

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import java.util.function.Consumer;
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.security.Permission;
@@ -72,6 +73,23 @@ public final class Inspection {
             tasks.add(oldest.remove().named(node));
         }
         return new NamedTasks(tasks.reversed(), total);
+    }
+
+    /// Hands over all calls of the application that run, wait or are being placed here, however many there are.
+    ///
+    /// @param receiver is called on this thread, in no particular order
+    public void forEachTask(Consumer<NamedTask> receiver) {
+        TaskSearch all = new TaskSearch(TaskQuery.ALL, "");
+        for (Execution each : node.executions().all()) {
+            if (all.matches(each)) {
+                receiver.accept(new Found(each, null, 0).named(node));
+            }
+        }
+        for (SpawnedCall<?> each : node.dispatcher().pending()) {
+            if (!each.isDone() && all.matchesPlacing(each, node.functions())) {
+                receiver.accept(new Found(null, each, 0).named(node));
+            }
+        }
     }
 
     private static void add(PriorityQueue<Found> oldest, Found found, int limit) {

@@ -26,6 +26,7 @@ public final class Samples {
             new Sample("units", "a second version is activated under load, and taken back", UnitsSample::main),
             new Sample("wasm", "one function in C, Rust and AssemblyScript, and an endless loop", WasmSample::main),
             new Sample("sql", "queries over the files and the running tasks of three workers", SqlSample::main),
+            new Sample("alerts", "a function becomes slow on one worker, and one alert names both", AlertsSample::main),
             new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),
             new Sample(
                     "rollout",

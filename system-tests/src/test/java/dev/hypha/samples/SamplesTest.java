@@ -111,6 +111,12 @@ class SamplesTest {
     }
 
     @Test
+    @Tag("long")
+    void aSlowFunctionGivesOneAlert() throws Exception {
+        var _ = SampleJvms.start(Samples.class, "alerts").endsWith(0); // it checks its result
+    }
+
+    @Test
     void wordCountAddsUpTheFiles(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.txt"), "To be, or not to be");
         Files.writeString(directory.resolve("b.txt"), "that is the question: to");

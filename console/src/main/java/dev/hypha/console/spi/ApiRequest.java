@@ -1,5 +1,7 @@
 package dev.hypha.console.spi;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 import java.util.Optional;
 
 /// An authenticated request. Its methods throw an [ApiException] if a value is wrong.
@@ -38,4 +40,15 @@ public interface ApiRequest {
     ///
     /// @return empty if there is no such header
     Optional<String> idempotencyKey();
+
+    /// Returns what a `GET` route of this console would answer to the same user, so that a part can use the data of
+    /// other parts.
+    ///
+    /// @param path below `/api/v1`, such as `/events`
+    /// @param query the parameters, not encoded
+    /// @return the answer, as its sender would get it
+    /// @throws InterruptedException if the console closes
+    default JsonNode read(String path, Map<String, String> query) throws InterruptedException {
+        throw ApiException.Kind.NOT_FOUND.because("this request cannot read " + path);
+    }
 }

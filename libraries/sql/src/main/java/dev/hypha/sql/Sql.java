@@ -1,5 +1,6 @@
 package dev.hypha.sql;
 
+import java.util.OptionalLong;
 import dev.hypha.Progress;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
@@ -39,11 +40,18 @@ public interface Sql {
     /// Starts an engine that belongs to no runtime: for files of this machine, or for a program that wants the engine
     /// to start while it connects.
     ///
-    /// @param memoryBytes how much the process of a query may use
     /// @return the engine, which its caller closes
     /// @throws SqlException if `dev.hypha:sql-duckdb` is not on the class path
+    static Engine startEngine() {
+        return provider().startEngine(OptionalLong.empty());
+    }
+
+    /// Starts such an engine with another budget than 2 GB, or a third of a smaller machine.
+    ///
+    /// @param memoryBytes how much the process of a query may use; at least 300 MB
+    /// @return the engine, which its caller closes
     static Engine startEngine(long memoryBytes) {
-        return provider().startEngine(memoryBytes);
+        return provider().startEngine(OptionalLong.of(memoryBytes));
     }
 
     private static Provider provider() {
@@ -127,6 +135,6 @@ public interface Sql {
         Sql of(ClusterRuntime runtime);
 
         /// See [Sql#startEngine].
-        Engine startEngine(long memoryBytes);
+        Engine startEngine(OptionalLong memoryBytes);
     }
 }

@@ -40,7 +40,11 @@ class RestTest {
     @BeforeAll
     static void start(@TempDir Path temporary) throws Exception {
         module = Files.copy(DevProcess.MODULES.resolve("words-wat.wasm"), temporary.resolve("words.wasm"));
-        dev = DevProcess.start(temporary, "--no-load", "--nodes", "2", "--unit", module.toString());
+        Path alerts = Files.writeString(
+                temporary.resolve("alerts.yaml"),
+                "period: 1s\nthresholds: [{name: idle, metric: queue, node: worker-1, below: 100, for: 0s}]");
+        dev = DevProcess.start(
+                temporary, "--no-load", "--nodes", "2", "--unit", module.toString(), "--alerts", alerts.toString());
         curl = new Curl(dev.address());
     }
 
@@ -98,6 +102,7 @@ class RestTest {
         plans();
         durableCalls();
         units();
+        alerts();
         sql();
         forcedRelease();
         nodes();
@@ -193,7 +198,8 @@ class RestTest {
                         "durable_calls",
                         "units",
                         "locks",
-                        "events",
+                        "alerts",
+"events",
                         "metrics")),
                 filled::toString);
         List<String> examples = Pattern.compile("(?s)```sql\n(.*?)```")
@@ -229,6 +235,20 @@ class RestTest {
                                 .put("strict", true)
                                 .toString())
                 .get("rows");
+    }
+
+    private static void alerts() throws Exception {
+        curl.post("/dev/workers/worker-2/slow?factor=1");
+        curl.expect(404, "POST", "/dev/workers/worker-9/slow");
+        String silence = curl.post("/silences", "--json", "{\"rule\": \"idle\", \"forSeconds\": 600}")
+                .get("id")
+                .asText();
+        JsonNode idle = curl.await(
+                "/alerts?state=open&node=worker-1",
+                it -> it.findValuesAsText("rule").contains("idle"));
+        assertTrue(curl.get("/alerts/" + idle.at("/alerts/0/id").asText()).has("points"));
+        assertEquals(silence, curl.get("/silences").at("/silences/0/id").asText());
+        curl.post("/silences/" + silence + "/end");
     }
 
     private static void forcedRelease() throws Exception {

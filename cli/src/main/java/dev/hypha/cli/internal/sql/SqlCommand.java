@@ -91,9 +91,9 @@ final class SqlCommand extends ClusterCommand {
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
-            defaultValue = "2g",
-            description = "How much memory a query may use here (default: ${DEFAULT-VALUE}).")
-    private String memory = "2g";
+            
+            description = "How much memory a query may use here, such as 8g (default: 2 GB, or a third of a smaller machine).")
+    private @Nullable String memory;
 
     private Sql.@Nullable Engine engine;
 
@@ -107,7 +107,7 @@ final class SqlCommand extends ClusterCommand {
         if (query != null && queries != null) {
             throw wrong("give a query or --queries, not both");
         }
-        try (Sql.Engine started = Sql.startEngine(ByteSize.parse(memory))) {
+        try (Sql.Engine started = memory == null ? Sql.startEngine() : Sql.startEngine(ByteSize.parse(memory))) {
             engine = started;
             Runtime.getRuntime().addShutdownHook(new Thread(started::close, "hypha-sql-stop"));
             // HYPHA_PEERS must not make local files depend on a cluster.

@@ -97,7 +97,7 @@ public final class ConsoleHandler implements HttpHandler {
         for (Router.Match match : matches) {
             if (match.route().method().equals(method(exchange))) {
                 match.route().guard().accept(user);
-                return Content.json(match.route().handler().handle(new ReceivedRequest(exchange, user, match)));
+                return Content.json(match.route().handler().handle(new ReceivedRequest(exchange, router, user, match)));
             }
         }
         if (matches.isEmpty()) {

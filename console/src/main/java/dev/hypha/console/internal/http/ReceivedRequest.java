@@ -1,5 +1,6 @@
 package dev.hypha.console.internal.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -25,12 +26,23 @@ final class ReceivedRequest implements ApiRequest {
     static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     private final HttpExchange exchange;
+    private final Router router;
     private final User user;
     private final Map<String, String> variables;
     private final Map<String, String> query = new HashMap<>();
     private final byte[] body;
 
-    ReceivedRequest(HttpExchange exchange, User user, Router.Match match) throws IOException {
+    private ReceivedRequest(ReceivedRequest outer, Router.Match match, Map<String, String> query) {
+        this.exchange = outer.exchange;
+        this.router = outer.router;
+        this.user = outer.user;
+        this.variables = match.variables();
+        this.query.putAll(query);
+        this.body = new byte[0];
+    }
+
+    ReceivedRequest(HttpExchange exchange, Router router, User user, Router.Match match) throws IOException {
+        this.router = router;
         this.exchange = exchange;
         this.user = user;
         this.variables = match.variables();
@@ -98,5 +110,15 @@ final class ReceivedRequest implements ApiRequest {
         return Optional.ofNullable(exchange.getRequestHeaders().getFirst(IDEMPOTENCY_KEY))
                 .filter(key -> !key.isBlank())
                 .map(key -> Secrets.hash(user.identity() + " " + key.strip()));
+    }
+
+    @Override
+    public JsonNode read(String path, Map<String, String> parameters) throws InterruptedException {
+        Router.Match match = router.find(Router.PREFIX + path).stream()
+                .filter(each -> each.route().method().equals("GET"))
+                .findFirst()
+                .orElseThrow(() -> ApiException.Kind.NOT_FOUND.because("this console has no route GET " + path));
+        match.route().guard().accept(user);
+        return ApiJson.MAPPER.valueToTree(match.route().handler().handle(new ReceivedRequest(this, match, parameters)));
     }
 }

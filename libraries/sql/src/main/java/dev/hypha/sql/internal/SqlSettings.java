@@ -1,8 +1,10 @@
 package dev.hypha.sql.internal;
 
+import java.lang.management.ManagementFactory;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Section;
 import dev.hypha.sql.FileTable;
+import com.sun.management.OperatingSystemMXBean;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -45,9 +47,18 @@ public record SqlSettings(
                 tables,
                 entries(values, SqlLibrary.SAME_ON_ALL).keySet(),
                 (int) number(values, SqlLibrary.ENGINES),
-                number(values, SqlLibrary.MEMORY_BYTES),
+                memoryBytes(values),
                 number(values, SqlLibrary.DISK_BYTES),
                 Path.of(values.getOrDefault(SqlLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))));
+    }
+
+    /// The default is too much for a small machine or container.
+    private static long memoryBytes(Map<String, String> values) {
+        long bytes = number(values, SqlLibrary.MEMORY_BYTES);
+        return Long.toString(bytes).equals(SqlLibrary.MEMORY_BYTES.defaultText())
+                        && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? Math.clamp(system.getTotalMemorySize() / 3, MEMORY_BYTES_MIN, bytes)
+                : bytes;
     }
 
     /// The defaults, with another budget of memory.

@@ -78,15 +78,13 @@ public final class TaskTables implements TableProvider {
     }
 
     private static void readOnWorker(Scan scan, Consumer<TaskRow> rows) {
-        ((Node) scan.runtime()).inspection().find(search()).tasks().forEach(task -> add(task, scan, rows));
+        ((Node) scan.runtime()).inspection().forEachTask(task -> add(task, scan, rows));
     }
 
-    private static TaskSearch search() {
-        return new TaskSearch(new TaskQuery("", List.of(), false, PAGE), "");
-    }
+    
 
     private static void readAsOperator(ClusterScan scan, Consumer<TaskRow> rows) throws InterruptedException {
-        scan.answered(scan.operator().find(search())).forEach((node, page) -> {
+        scan.answered(scan.operator().find(new TaskSearch(new TaskQuery("", List.of(), false, PAGE), ""))).forEach((node, page) -> {
             page.tasks().forEach(task -> add(task, scan, rows));
             if (scan.columns().contains("name")) {
                 scan.note("node " + node

@@ -1,5 +1,7 @@
 package dev.hypha.sql.duckdb.internal;
 
+import java.util.Map;
+import java.util.OptionalLong;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.spi.internal.Services;
@@ -31,8 +33,8 @@ public final class DuckDbProvider implements Sql.Provider {
     }
 
     @Override
-    public Sql.Engine startEngine(long memoryBytes) {
-        Engines engines = new Engines(SqlSettings.withMemory(memoryBytes));
+    public Sql.Engine startEngine(OptionalLong memoryBytes) {
+        Engines engines = new Engines(memoryBytes.isPresent() ? SqlSettings.withMemory(memoryBytes.getAsLong()) : SqlSettings.of(Map.of()));
         engines.forQueries().prestart();
         return new Sql.Engine() {
             @Override
