@@ -110,7 +110,7 @@ const scenarios = {
     const run = (query) => page.getByLabel("Query").fill(query).then(() => press("Run"));
     await page.goto(address.href);
     await open("SQL");
-    await link("nodes").click();
+    await page.getByRole("link", { name: "nodes", exact: true }).click();
     await page.getByRole("table", { name: "Result" }).getByRole("cell", { name: "worker-1", exact: true }).waitFor();
     await run("select nme from nodes");
     await page.getByRole("alert").getByText('"name"').waitFor();

@@ -194,7 +194,6 @@ class RestTest {
                         "jobs",
                         "streams",
                         "checkpoints",
-                        "plans",
                         "durable_calls",
                         "units",
                         "locks",
@@ -434,6 +433,7 @@ class RestTest {
         curl.post(plan + "/cancel", "-d", "{\"tenants\": [\"late\"]}");
         curl.post(plan + "/rollback");
         curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
+        assertEquals(1, queried("from plans where tenants > 0").size());
         curl.post(plan + "/forget");
         curl.expect(404, "GET", plan);
     }
