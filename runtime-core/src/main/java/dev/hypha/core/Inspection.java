@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import java.util.function.Consumer;
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.security.Permission;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

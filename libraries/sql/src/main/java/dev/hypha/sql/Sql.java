@@ -1,6 +1,5 @@
 package dev.hypha.sql;
 
-import java.util.OptionalLong;
 import dev.hypha.Progress;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
@@ -9,6 +8,7 @@ import dev.hypha.sql.spi.Requester;
 import dev.hypha.sql.spi.Table;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

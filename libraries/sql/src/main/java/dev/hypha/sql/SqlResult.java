@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///     `LocalDateTime`, `LocalTime`, `UUID`, `byte[]`, `List`, `Map` for maps and structs, or else `String`
 /// @param report how the result came about, and whether it is complete
 public record SqlResult(List<Column> columns, List<List<@Nullable Object>> rows, SqlReport report) {
-        /// Copies the lists.
+    /// Copies the lists.
     public SqlResult(List<Column> columns, List<List<@Nullable Object>> rows, SqlReport report) {
         this.columns = List.copyOf(columns);
         this.rows = List.copyOf(rows);

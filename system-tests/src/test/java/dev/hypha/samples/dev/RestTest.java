@@ -198,7 +198,7 @@ class RestTest {
                         "units",
                         "locks",
                         "alerts",
-"events",
+                        "events",
                         "metrics")),
                 filled::toString);
         List<String> examples = Pattern.compile("(?s)```sql\n(.*?)```")

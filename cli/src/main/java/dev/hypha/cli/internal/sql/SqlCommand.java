@@ -91,8 +91,8 @@ final class SqlCommand extends ClusterCommand {
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
-            
-            description = "How much memory a query may use here, such as 8g (default: 2 GB, or a third of a smaller machine).")
+            description =
+                    "How much memory a query may use here, such as 8g (default: 2 GB, or a third of a smaller machine).")
     private @Nullable String memory;
 
     private Sql.@Nullable Engine engine;

@@ -1,8 +1,8 @@
 package dev.hypha.console.internal.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import dev.hypha.console.internal.access.Secrets;
 import dev.hypha.console.spi.ApiException;

@@ -123,8 +123,18 @@ class LocalFilesTest {
 
     @Test
     void whatOnlyLooksLikeNumbersOrDataIsPointedOut() throws IOException, InterruptedException {
-        List<String> notes = on(csv("name,zip,amount,day\nAda,0870,12,31.01.2026\nBo,1200,(3.25),01.02.2026\nTotal,,8.75,\n")).query("from t").report().notes();
-        assertHas(notes, "line 4 of", "row of totals", "column amount compares as text", "line 3 has '(3.25)'", "line 2 has '31.01.2026'");
+        List<String> notes = on(csv(
+                        "name,zip,amount,day\nAda,0870,12,31.01.2026\nBo,1200,(3.25),01.02.2026\nTotal,,8.75,\n"))
+                .query("from t")
+                .report()
+                .notes();
+        assertHas(
+                notes,
+                "line 4 of",
+                "row of totals",
+                "column amount compares as text",
+                "line 3 has '(3.25)'",
+                "line 2 has '31.01.2026'");
         assertEquals(4, notes.size(), notes::toString);
     }
 

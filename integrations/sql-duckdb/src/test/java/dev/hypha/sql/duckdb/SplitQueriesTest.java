@@ -220,7 +220,9 @@ class SplitQueriesTest {
 
     @Test
     void aLargePartComesInPiecesAndLeavesNoFile() throws IOException, SQLException, InterruptedException {
-        Queries.parquet(nodes.file(1, "wide/rows.parquet"), "select md5(i::varchar) as h, (hash(i)::hugeint - 9223372036854775808)::bigint as n from range(300000) t(i)");
+        Queries.parquet(
+                nodes.file(1, "wide/rows.parquet"),
+                "select md5(i::varchar) as h, (hash(i)::hugeint - 9223372036854775808)::bigint as n from range(300000) t(i)");
         SqlResult result = sql.query("select count(distinct h) from wide");
         assertEquals("300000", rows(result));
         assertEquals(rows(sql, "select sum(n) from wide"), rows(sql, "select sum(distinct n) from wide"));

@@ -1,13 +1,13 @@
 package dev.hypha.sql.console;
 
-import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Locale;
-import dev.hypha.console.spi.ApiRequest;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.spi.Table;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /// The tables of what only a console knows. They read its routes as the user who has sent the query.
 record ConsoleTables(ApiRequest request) {
@@ -16,7 +16,14 @@ record ConsoleTables(ApiRequest request) {
     record EventRow(long sequence, Instant happenedAt, String subject, String text) {}
 
     record MetricRow(
-            Instant takenAt, long running, long waiting, long queued, double failedPerSecond, double endedPerSecond, double busyProcessors, long heapBytes) {}
+            Instant takenAt,
+            long running,
+            long waiting,
+            long queued,
+            double failedPerSecond,
+            double endedPerSecond,
+            double busyProcessors,
+            long heapBytes) {}
 
     record AlertRow(
             String id,
@@ -36,16 +43,35 @@ record ConsoleTables(ApiRequest request) {
             Optional<String> silencedBy) {}
 
     Sql addTo(Sql sql) {
-        return sql.with(Table.of("events", "The latest changes of nodes and jobs, and what users did.", EventRow.class, (_, rows) ->
-                        request.read("/events", Map.of("limit", ALL)).path("events").forEach(it -> rows.accept(eventOf(it)))))
-                .with(Table.of("metrics", "The sums over all workers for each second of the last ten minutes.", MetricRow.class, (_, rows) ->
-                        request.read("/metrics", Map.of()).path("points").forEach(it -> rows.accept(metricOf(it)))))
-                .with(Table.of("alerts", "The open alerts, and those that have ended lately.", AlertRow.class, (_, rows) ->
-                        request.read("/alerts", Map.of("limit", ALL)).path("alerts").forEach(it -> rows.accept(alertOf(it)))));
+        return sql.with(Table.of(
+                        "events",
+                        "The latest changes of nodes and jobs, and what users did.",
+                        EventRow.class,
+                        (_, rows) -> request.read("/events", Map.of("limit", ALL))
+                                .path("events")
+                                .forEach(it -> rows.accept(eventOf(it)))))
+                .with(Table.of(
+                        "metrics",
+                        "The sums over all workers for each second of the last ten minutes.",
+                        MetricRow.class,
+                        (_, rows) -> request.read("/metrics", Map.of())
+                                .path("points")
+                                .forEach(it -> rows.accept(metricOf(it)))))
+                .with(Table.of(
+                        "alerts",
+                        "The open alerts, and those that have ended lately.",
+                        AlertRow.class,
+                        (_, rows) -> request.read("/alerts", Map.of("limit", ALL))
+                                .path("alerts")
+                                .forEach(it -> rows.accept(alertOf(it)))));
     }
 
     private static EventRow eventOf(JsonNode event) {
-        return new EventRow(event.path("sequence").asLong(), time(event.path("at")), event.path("subject").asText(), event.path("text").asText());
+        return new EventRow(
+                event.path("sequence").asLong(),
+                time(event.path("at")),
+                event.path("subject").asText(),
+                event.path("text").asText());
     }
 
     private static MetricRow metricOf(JsonNode point) {

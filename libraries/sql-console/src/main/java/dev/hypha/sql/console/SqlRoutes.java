@@ -100,7 +100,9 @@ final class SqlRoutes {
         SqlRequest wish = request.body(SqlRequest.class);
         AtomicReference<Progress> progress = new AtomicReference<>(Progress.NONE);
         Running query = new Running(
-                new FutureTask<>(() -> new ConsoleTables(request).addTo(termsOf(wish)).onBehalfOf(user)
+                new FutureTask<>(() -> new ConsoleTables(request)
+                        .addTo(termsOf(wish))
+                        .onBehalfOf(user)
                         .reporting(progress::set)
                         .query(wish.query(), parametersOf(wish).toArray())),
                 progress);

@@ -1,10 +1,10 @@
 package dev.hypha.sql.internal;
 
-import java.lang.management.ManagementFactory;
+import com.sun.management.OperatingSystemMXBean;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Section;
 import dev.hypha.sql.FileTable;
-import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

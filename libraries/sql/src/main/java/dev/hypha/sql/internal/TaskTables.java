@@ -81,22 +81,22 @@ public final class TaskTables implements TableProvider {
         ((Node) scan.runtime()).inspection().forEachTask(task -> add(task, scan, rows));
     }
 
-    
-
     private static void readAsOperator(ClusterScan scan, Consumer<TaskRow> rows) throws InterruptedException {
-        scan.answered(scan.operator().find(new TaskSearch(new TaskQuery("", List.of(), false, PAGE), ""))).forEach((node, page) -> {
-            page.tasks().forEach(task -> add(task, scan, rows));
-            if (scan.columns().contains("name")) {
-                scan.note("node " + node
-                        + " is read as by 'hypha task ls'; if its release knows no names of calls, name is NULL");
-            }
-            if (page.total() > page.tasks().size()) {
-                scan.missing(
-                        node,
-                        "it lists only the oldest " + PAGE + " of its " + page.total()
-                                + " tasks, because it drains or has no SQL");
-            }
-        });
+        scan.answered(scan.operator().find(new TaskSearch(new TaskQuery("", List.of(), false, PAGE), "")))
+                .forEach((node, page) -> {
+                    page.tasks().forEach(task -> add(task, scan, rows));
+                    if (scan.columns().contains("name")) {
+                        scan.note(
+                                "node " + node
+                                        + " is read as by 'hypha task ls'; if its release knows no names of calls, name is NULL");
+                    }
+                    if (page.total() > page.tasks().size()) {
+                        scan.missing(
+                                node,
+                                "it lists only the oldest " + PAGE + " of its " + page.total()
+                                        + " tasks, because it drains or has no SQL");
+                    }
+                });
     }
 
     /// Leaves out a later attempt that has begun during the query: another node may have listed the one before it.

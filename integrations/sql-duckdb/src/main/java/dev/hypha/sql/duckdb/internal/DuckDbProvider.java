@@ -1,7 +1,5 @@
 package dev.hypha.sql.duckdb.internal;
 
-import java.util.Map;
-import java.util.OptionalLong;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.spi.internal.Services;
@@ -12,7 +10,9 @@ import dev.hypha.sql.internal.SqlSettings;
 import dev.hypha.sql.internal.StateTables;
 import dev.hypha.sql.spi.TableProvider;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Provides queries on DuckDB. Listed in `META-INF/services`.
@@ -34,7 +34,8 @@ public final class DuckDbProvider implements Sql.Provider {
 
     @Override
     public Sql.Engine startEngine(OptionalLong memoryBytes) {
-        Engines engines = new Engines(memoryBytes.isPresent() ? SqlSettings.withMemory(memoryBytes.getAsLong()) : SqlSettings.of(Map.of()));
+        Engines engines = new Engines(
+                memoryBytes.isPresent() ? SqlSettings.withMemory(memoryBytes.getAsLong()) : SqlSettings.of(Map.of()));
         engines.forQueries().prestart();
         return new Sql.Engine() {
             @Override

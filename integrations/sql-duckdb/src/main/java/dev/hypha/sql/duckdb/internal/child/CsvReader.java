@@ -40,7 +40,7 @@ final class CsvReader {
                     .toList();
             long totalsLine = 0;
             for (; hasRow; hasRow = rows.next()) {
- totalsLine = isOfTotals(rows) ? rows.line() : 0;
+                totalsLine = isOfTotals(rows) ? rows.line() : 0;
                 copyRow(rows, columns, filled(header, width), clean);
             }
             List<FileColumn> all = new ArrayList<>();
@@ -58,7 +58,9 @@ final class CsvReader {
                             column.name(),
                             !names.isEmpty(),
                             kinds,
-                            sign.equals(Optional.of(',')), column.guess().oddValue(), totalsLine));
+                            sign.equals(Optional.of(',')),
+                            column.guess().oddValue(),
+                            totalsLine));
                 }
             }
             return all;
@@ -66,7 +68,8 @@ final class CsvReader {
     }
 
     private static boolean isOfTotals(TextRows rows) {
-        return "TtSsGg".chars().anyMatch(letter -> rows.begins(0, (char) letter)) && TOTALS.matcher(rows.text(0)).matches();
+        return "TtSsGg".chars().anyMatch(letter -> rows.begins(0, (char) letter))
+                && TOTALS.matcher(rows.text(0)).matches();
     }
 
     /// A CSV file with one column has no separator, and the blanks in it belong to its texts.

@@ -12,9 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// @param named whether the name is from the file or declared
 /// @param kinds the bits of the [Kind]s that all its values have
 /// @param decimalComma whether its numbers are written like `1.234,5`
-/// @param oddValue the first value that makes a text of what mostly looks like numbers or dates, with its line; or empty
+/// @param oddValue the first value that makes a text of what mostly looks like numbers or dates, with its line; or
+///     empty
 /// @param totalsLine the last line, if it begins like a row of totals; or 0
-public record FileColumn(String file, String key, String name, boolean named, long kinds, boolean decimalComma, String oddValue, long totalsLine) {
+public record FileColumn(
+        String file,
+        String key,
+        String name,
+        boolean named,
+        long kinds,
+        boolean decimalComma,
+        String oddValue,
+        long totalsLine) {
     /// Numbers like `-1,234.5`, without zeros in front: those belong to codes.
     public static final String WITH_POINT =
             "-?((0|[1-9][0-9]*|[1-9][0-9]{0,2}(,[0-9]{3})+)(\\.[0-9]+)?|\\.[0-9]+)([eE][-+]?[0-9]{1,3})?|-?Infinity|NaN";
@@ -65,6 +74,7 @@ public record FileColumn(String file, String key, String name, boolean named, lo
                 Objects.equals(row.get(3), true),
                 (Long) Objects.requireNonNull(row.get(4)),
                 Objects.equals(row.get(5), true),
- String.valueOf(row.get(6)), (Long) Objects.requireNonNull(row.get(7)));
+                String.valueOf(row.get(6)),
+                (Long) Objects.requireNonNull(row.get(7)));
     }
 }

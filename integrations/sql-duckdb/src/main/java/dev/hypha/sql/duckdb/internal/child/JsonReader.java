@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// Copies JSON objects to clean rows: one on each line, one after the other, or all in an array. Their fields are the
 /// columns.
 final class JsonReader {
-    private static final JsonFactory JSON = JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build(); // as Python writes them
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .build(); // as Python writes them
 
     private final Path file;
     private final CleanRows clean;
@@ -72,7 +74,10 @@ final class JsonReader {
                         column.key().getValue(),
                         column.name(),
                         true,
-                        column.guess().kinds(Optional.of('.')), false, column.guess().oddValue(), 0))
+                        column.guess().kinds(Optional.of('.')),
+                        false,
+                        column.guess().oddValue(),
+                        0))
                 .toList();
     }
 

@@ -17,7 +17,8 @@ final class TypeGuess {
     private static final int HUGE_DIGITS = 38;
 
     /// Numbers and dates as spreadsheets show them, such as `(3.25)`, `$5`, `31.01.2026` or `31 Jan 2026`.
-    private static final Pattern ALIKE = Pattern.compile("[-\u2212(]?\\p{Sc}? ?\\p{Nd}[\\p{Nd}.,/'\uFF0E\\h]*[-)%\\p{Sc}]?|[0-9]{1,2}[- ]\\p{L}{3,9}[- ][0-9]{2,4}");
+    private static final Pattern ALIKE = Pattern.compile(
+            "[-\u2212(]?\\p{Sc}? ?\\p{Nd}[\\p{Nd}.,/'\uFF0E\\h]*[-)%\\p{Sc}]?|[0-9]{1,2}[- ]\\p{L}{3,9}[- ][0-9]{2,4}");
 
     /// Digits that are rightly a text.
     private static final Pattern CODE = Pattern.compile("\\+?[0-9]*");

@@ -158,8 +158,7 @@ final class FileFunctions {
     private static Part run(Session session, Statement select, WaitingParts parts)
             throws InterruptedException, IOException {
         Path file = session.folder().resolve("part.parquet");
-        String copy = "COPY (" + select.sql() + ") TO " + SqlText.literal(file)
-                + PART_OPTIONS;
+        String copy = "COPY (" + select.sql() + ") TO " + SqlText.literal(file) + PART_OPTIONS;
         long rows = (Long) Objects.requireNonNull(
                 session.run(Statement.of(copy, select.parameters())).getFirst().getFirst());
         long bytes = Files.size(file);

@@ -146,9 +146,17 @@ public final class OpenTable {
                         column -> notes.add(
                                 column.file()
                                         + " seems to have no header, so its columns are column1, column2 and so on; declare them, or set the option header=yes"));
-        textColumns.values().stream().limit(1).flatMap(each -> each.parts().stream()).filter(each -> each.totalsLine() > 0).findFirst().ifPresent(column -> notes.add(
-                "line " + column.totalsLine() + " of " + column.file() + " looks like a row of totals, and counts like any other; leave it out by a condition"));
-        textColumns.values().stream().flatMap(each -> each.whyText(table).stream()).limit(ODD_COLUMNS_MAX).forEach(notes::add);
+        textColumns.values().stream()
+                .limit(1)
+                .flatMap(each -> each.parts().stream())
+                .filter(each -> each.totalsLine() > 0)
+                .findFirst()
+                .ifPresent(column -> notes.add("line " + column.totalsLine() + " of " + column.file()
+                        + " looks like a row of totals, and counts like any other; leave it out by a condition"));
+        textColumns.values().stream()
+                .flatMap(each -> each.whyText(table).stream())
+                .limit(ODD_COLUMNS_MAX)
+                .forEach(notes::add);
         Set<String> present = columns().stream().map(TableColumn::key).collect(Collectors.toSet());
         table.columns().stream()
                 .filter(each -> !present.contains(each.name().toLowerCase(Locale.ROOT)))

@@ -1,6 +1,5 @@
 package dev.hypha.sql.duckdb.internal.files;
 
-import java.util.Optional;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
@@ -8,6 +7,7 @@ import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.sql.duckdb.internal.process.SqlText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One column in all text files of a table, and how its texts become values.
@@ -34,9 +34,12 @@ record TextColumn(List<FileColumn> parts) {
     Optional<String> whyText(FileTable table) {
         TableColumn column = describe(table);
         return parts.stream()
-                .filter(each -> column.guessed() && column.type().equals("VARCHAR") && !each.oddValue().isEmpty())
+                .filter(each -> column.guessed()
+                        && column.type().equals("VARCHAR")
+                        && !each.oddValue().isEmpty())
                 .findFirst()
-                .map(each -> "the column " + column.name() + " compares as text, because in " + each.file() + " " + each.oddValue()
+                .map(each -> "the column " + column.name() + " compares as text, because in " + each.file() + " "
+                        + each.oddValue()
                         + "; correct that, convert it with try_cast or strptime, or declare it as varchar");
     }
 
