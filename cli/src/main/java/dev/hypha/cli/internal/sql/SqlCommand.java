@@ -18,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,7 +143,10 @@ final class SqlCommand extends ClusterCommand {
         QueryPrinter printer = new QueryPrinter(sql, output, explain, out(), err());
         if (query != null) {
             return printer.run(query, parameters);
-        } else if (queries == null && System.console() instanceof Console console && console.isTerminal()) {
+        } else if (queries == null
+                && Optional.ofNullable(System.console())
+                        .filter(Console::isTerminal)
+                        .isPresent()) {
             new Shell(sql, printer, surroundings()).run();
             return OK;
         }
