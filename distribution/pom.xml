@@ -131,7 +131,8 @@
                 <licenseMerge>Bouncy-Castle|Bouncy Castle Licence</licenseMerge>
                 <licenseMerge>BSD-2-Clause|BSD 2-Clause License</licenseMerge>
                 <licenseMerge>GPL-2.0-only|GNU General Public License, version 2</licenseMerge>
-                <licenseMerge>MIT|The MIT License</licenseMerge>
+                <licenseMerge>BSD-3-Clause|The BSD License</licenseMerge>
+                <licenseMerge>MIT|The MIT License|MIT License</licenseMerge>
               </licenseMerges>
             </configuration>
           </execution>
