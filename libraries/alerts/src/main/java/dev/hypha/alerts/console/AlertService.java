@@ -212,6 +212,7 @@ final class AlertService implements Watch.Outside, AutoCloseable {
     /// Adds or shortens a silence. It applies when this returns.
     void silence(Silence silence) throws InterruptedException {
         silences.merge(silence);
+        others.shareSilences();
         lock.lockInterruptibly();
         try {
             publish(false);

@@ -145,7 +145,18 @@ final class OtherConsoles implements AutoCloseable {
         }
     }
 
-    private void exchangeSilences() throws InterruptedException {
+    /// Tells the others of a change now, because this console may stop before its next [#look].
+    void shareSilences() throws InterruptedException {
+        try {
+            if (isReachable) {
+                exchangeSilences();
+            }
+        } catch (CoordinationException | IllegalStateException e) {
+            LOG.debug("the silences are shared when coordination is back", e);
+        }
+    }
+
+    private synchronized void exchangeSilences() throws InterruptedException {
         Map<String, String> shared = list(SILENCE);
         shared.forEach((id, json) -> {
             try {

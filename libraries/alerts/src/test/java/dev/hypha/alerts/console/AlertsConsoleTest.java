@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.alerts.internal.AlertJson;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.ClusterTransport;
@@ -162,8 +163,14 @@ class AlertsConsoleTest {
             failing.add("lasting");
             console.await("lasting", "open");
 
-            console.post("silences/" + silence.path("id").asText() + "/end", "");
+            JsonNode ended = console.post("silences/" + silence.path("id").asText() + "/end", "");
 
+            String shared = Coordination.of(cluster.client())
+                    .registers("alerts", String.class)
+                    .get("silence/" + silence.path("id").asText())
+                    .orElseThrow()
+                    .value();
+            assertEquals(ended.get("until"), AlertJson.MAPPER.readTree(shared).get("until"));
             Await.until(() -> !webhook.confirmed().isEmpty());
             assertEquals(List.of("lasting open"), webhook.confirmed());
         }
