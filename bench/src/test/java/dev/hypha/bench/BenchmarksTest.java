@@ -34,7 +34,6 @@ class BenchmarksTest {
             ClusterGrowth                                   | of a stop
             DurableSpeed --short                            | submit to result
             CodeSpeed                                       | a metered sieve
-            sql.SqlSpeed 1 13 15                            | tasks on three nodes
             CoordinationSpeed                               | first write after a killed leader
             ObservationOverhead                             | Processor time of a call
             """)

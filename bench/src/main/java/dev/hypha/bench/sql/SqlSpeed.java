@@ -63,6 +63,14 @@ public final class SqlSpeed {
                         peers,
                         Stream.of(arguments).map(Integer::valueOf).toList());
             } finally {
+                // A child whose worker has died deletes its files, while the whole folder is being deleted.
+                workers.stream()
+                        .flatMap(each -> each.handle().children())
+                        .toList()
+                        .forEach(child -> {
+                            child.destroyForcibly();
+                            child.onExit().join();
+                        });
                 workers.forEach(BenchJvm::close);
             }
         }
