@@ -162,6 +162,12 @@ class SplitQueriesTest {
     }
 
     @Test
+    void groupByAllKeepsTheGroupsThatHavingAdds() throws InterruptedException {
+        assertEquals(
+                "ant; ant", rows(sql, "select lower(s) from a group by all having lower(s) = 'ant' and count(*) > 0"));
+    }
+
+    @Test
     void sumsAreExactBeyondTheDigitsOfADouble() throws InterruptedException {
         BigInteger total = sql.query("select big from a").rows().stream()
                 .map(row -> BigInteger.valueOf((Long) row.getFirst()))

@@ -89,7 +89,16 @@ final class Aggregation {
 
     /// Finds the computed groups, such as `date_trunc('hour', at)`. By their columns, nodes would merge few rows.
     private void findGroups() {
-        Stream<JsonNode> meant = select.path("aggregate_handling").asText().equals("FORCE_AGGREGATES")
+        boolean isByAll = select.path("aggregate_handling").asText().equals("FORCE_AGGREGATES");
+        // With GROUP BY ALL, DuckDB also groups by the columns that later clauses name, so these must stay columns.
+        if (isByAll
+                && Stream.of("having", "qualify", "modifiers")
+                        .flatMap(clause -> Trees.all(select.path(clause)))
+                        .anyMatch(node -> rows.column(node).isPresent()
+                                && items.byAlias(node).isEmpty())) {
+            return;
+        }
+        Stream<JsonNode> meant = isByAll
                 ? items.items().valueStream()
                 : select.path("group_expressions")
                         .valueStream()
