@@ -139,7 +139,7 @@ final class AlertService implements Watch.Outside, AutoCloseable {
         }
     }
 
-    /// Stores changes before anyone is told, so that a restart finds the ids that receivers know.
+    /// Stores changes before they are sent, so that a restart finds the ids that receivers know.
     private void publish(boolean withSamples) {
         watch.silence(silences.all(), Instant.now());
         List<Incident> now = watch.incidents();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What notifies, who is told, and where alerts are kept. `docs/alerts.md` describes the file. Immutable.
+/// What notifies, who receives it, and where alerts are kept. `docs/alerts.md` describes the file. Immutable.
 public final class AlertSettings {
     private static final int LENGTH_MAX = 1 << 20;
 

@@ -13,7 +13,7 @@ public final class Deliveries {
 
     private final Map<String, String> confirmed = new ConcurrentHashMap<>();
 
-    /// What a receiver is told again if it changes.
+    /// The state of an alert whose change is sent again.
     static String version(Alert alert) {
         return alert.state() == Alert.State.ENDED
                 ? ENDED
