@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import dev.hypha.cli.internal.alert.AlertGroup;
 import dev.hypha.cli.internal.ca.CaGroup;
 import dev.hypha.cli.internal.cert.CertGroup;
 import dev.hypha.cli.internal.console.ConsoleGroup;
@@ -10,6 +11,7 @@ import dev.hypha.cli.internal.ledger.LedgerGroup;
 import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
 import dev.hypha.cli.internal.policy.PolicyGroup;
+import dev.hypha.cli.internal.sql.SqlGroup;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
 import dev.hypha.cli.internal.support.Surroundings;
@@ -27,7 +29,9 @@ public final class Main {
     static final List<CommandGroup> GROUPS = List.of(
             new NodeGroup(() -> LogSetup.LOG),
             new TaskGroup(),
+            new SqlGroup(),
             new ConsoleGroup(),
+            new AlertGroup(),
             new CaGroup(),
             new CertGroup(),
             new PolicyGroup(),

@@ -34,6 +34,8 @@ class ExamplesTest {
                     Stream.of(
                                     "dev.hypha",
                                     "dev.hypha.Outcome",
+                                    "dev.hypha.alerts.console",
+                                    "dev.hypha.alerts.detect",
                                     "dev.hypha.annotations",
                                     "dev.hypha.blobs",
                                     "dev.hypha.checkpoint",
@@ -61,6 +63,8 @@ class ExamplesTest {
                                     "dev.hypha.security.policy",
                                     "dev.hypha.security.tls",
                                     "dev.hypha.spi",
+                                    "dev.hypha.sql",
+                                    "dev.hypha.sql.spi",
                                     "dev.hypha.testkit",
                                     "dev.hypha.testkit.cluster",
                                     "dev.hypha.testkit.simulation",

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,6 +73,23 @@ public final class Inspection {
             tasks.add(oldest.remove().named(node));
         }
         return new NamedTasks(tasks.reversed(), total);
+    }
+
+    /// Hands over all calls of the application that run, wait or are being placed here, however many there are.
+    ///
+    /// @param receiver is called on this thread, in no particular order
+    public void forEachTask(Consumer<NamedTask> receiver) {
+        TaskSearch all = new TaskSearch(TaskQuery.ALL, "");
+        for (Execution each : node.executions().all()) {
+            if (all.matches(each)) {
+                receiver.accept(new Found(each, null, 0).named(node));
+            }
+        }
+        for (SpawnedCall<?> each : node.dispatcher().pending()) {
+            if (!each.isDone() && all.matchesPlacing(each, node.functions())) {
+                receiver.accept(new Found(null, each, 0).named(node));
+            }
+        }
     }
 
     private static void add(PriorityQueue<Found> oldest, Found found, int limit) {
@@ -156,6 +174,16 @@ public final class Inspection {
                 node.certificateExpiry(),
                 node.history().count(),
                 functions);
+    }
+
+    /// The counters of the node since its start.
+    ///
+    /// @return its slots, process and functions
+    public NodeTotals totals() {
+        return new NodeTotals(
+                node.executions().gate().slots(),
+                NodeTotals.Usage.now(),
+                node.history().attempts());
     }
 
     /// Which callers avoid this node, because calls fail here that succeed elsewhere.

@@ -16,8 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,11 @@ class RestTest {
     @BeforeAll
     static void start(@TempDir Path temporary) throws Exception {
         module = Files.copy(DevProcess.MODULES.resolve("words-wat.wasm"), temporary.resolve("words.wasm"));
-        dev = DevProcess.start(temporary, "--no-load", "--nodes", "2", "--unit", module.toString());
+        Path alerts = Files.writeString(
+                temporary.resolve("alerts.yaml"),
+                "period: 1s\nthresholds: [{name: idle, metric: queue, node: worker-1, below: 100, for: 0s}]");
+        dev = DevProcess.start(
+                temporary, "--no-load", "--nodes", "2", "--unit", module.toString(), "--alerts", alerts.toString());
         curl = new Curl(dev.address());
     }
 
@@ -96,6 +102,8 @@ class RestTest {
         plans();
         durableCalls();
         units();
+        alerts();
+        sql();
         forcedRelease();
         nodes();
 
@@ -165,6 +173,82 @@ class RestTest {
         curl.await("/units", it -> it.findValuesAsText("version").equals(List.of("words:2")));
         assertTrue(curl.get("/values").get("copies").isEmpty());
         assertTrue(curl.get("/ledgers").get("ledgers").isEmpty());
+    }
+
+    private static void sql() throws Exception {
+        JsonNode answer = curl.post("/sql", "--json", """
+                {"query": "select name, 9007199254740993 from nodes where name like ? order by 1", "parameters": ["worker-%"], "limit": 1}""");
+        assertEquals("[[\"worker-1\",\"9007199254740993\"]] true", answer.get("rows") + " " + answer.get("truncated"));
+        assertTrue(curl.expect(400, "POST", "/sql", "--json", "{\"query\": \"from node\"}")
+                .get("message")
+                .asText()
+                .contains("did you mean nodes?"));
+
+        Set<String> filled = new TreeSet<>();
+        for (JsonNode table : queried("select name from tables")) {
+            if (!queried("from " + table.get(0).asText()).isEmpty()) {
+                filled.add(table.get(0).asText());
+            }
+        }
+        assertTrue(
+                filled.containsAll(Set.of(
+                        "jobs",
+                        "streams",
+                        "checkpoints",
+                        "durable_calls",
+                        "units",
+                        "locks",
+                        "alerts",
+                        "events",
+                        "metrics")),
+                filled::toString);
+        List<String> examples = Pattern.compile("(?s)```sql\n(.*?)```")
+                .matcher(Files.readString(PAGE.resolveSibling("sql.md")))
+                .results()
+                .limit(1)
+                .flatMap(block -> Stream.of(block.group(1).strip().split(";")))
+                .toList();
+        assertEquals(10, examples.size());
+        for (String each : examples) {
+            var _ = queried(each);
+        }
+
+        FutureTask<JsonNode> endless = new FutureTask<>(() -> curl.unchecked(
+                409,
+                "POST",
+                "/sql",
+                "--json",
+                "{\"id\": \"mine\", \"query\": \"select sum(hash(range)) from range(1000000000000)\"}"));
+        Thread.ofVirtual().start(endless);
+        curl.await("/sql/running", it -> it.at("/queries/0/message").asText().equals("computing"));
+        curl.post("/sql/cancel", "--json", "{\"id\": \"mine\"}");
+        assertTrue(endless.get().get("message").asText().contains("cancelled"));
+    }
+
+    private static JsonNode queried(String query) throws Exception {
+        return curl.post(
+                        "/sql",
+                        "--json",
+                        Curl.JSON
+                                .createObjectNode()
+                                .put("query", query)
+                                .put("strict", true)
+                                .toString())
+                .get("rows");
+    }
+
+    private static void alerts() throws Exception {
+        curl.post("/dev/workers/worker-2/slow?factor=1");
+        curl.expect(404, "POST", "/dev/workers/worker-9/slow");
+        String silence = curl.post("/silences", "--json", "{\"rule\": \"idle\", \"forSeconds\": 600}")
+                .get("id")
+                .asText();
+        JsonNode idle = curl.await(
+                "/alerts?state=open&node=worker-1",
+                it -> it.findValuesAsText("rule").contains("idle"));
+        assertTrue(curl.get("/alerts/" + idle.at("/alerts/0/id").asText()).has("points"));
+        assertEquals(silence, curl.get("/silences").at("/silences/0/id").asText());
+        curl.post("/silences/" + silence + "/end");
     }
 
     private static void forcedRelease() throws Exception {
@@ -350,6 +434,7 @@ class RestTest {
         curl.post(plan + "/cancel", "-d", "{\"tenants\": [\"late\"]}");
         curl.post(plan + "/rollback");
         curl.await("/plans", it -> it.at("/plans/0/state").asText().equals("rolled_back"));
+        assertEquals(1, queried("from plans where tenants > 0").size());
         curl.post(plan + "/forget");
         curl.expect(404, "GET", plan);
     }
