@@ -33,6 +33,23 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The platform has these two only at run time, with all that they need. -->
+    <dependency>
+      <groupId>com.hedera.hashgraph</groupId>
+      <artifactId>consensus-platformstate</artifactId>
+      <version>${hiero.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.hyperledger.besu</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.hedera.hashgraph</groupId>
+      <artifactId>swirlds-config-extensions</artifactId>
+      <version>${hiero.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
