@@ -69,6 +69,13 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>security</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>testkit-support</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -4,9 +4,11 @@ import static dev.hypha.ledger.Steps.assertRefused;
 import static dev.hypha.ledger.Steps.carry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Condition;
 import dev.hypha.coordination.Registers;
 import dev.hypha.ledger.Founding;
+import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.Motion;
 import dev.hypha.ledger.Receipt;
 import dev.hypha.ledger.Steps;
@@ -41,6 +43,16 @@ class HieroEngineTest {
                     }));
             Registers<String> releases = members.of("a").registers("releases", String.class);
             carry(members, new Motion.Commit(List.of(releases.putting("v7", "good", Condition.absent()))));
+            try (ClusterRuntime clerk = members.organisation("a").connect("clerk")) {
+                Ledger limited = Ledger.of(clerk, "partners").within(Steps.LONG);
+                assertEquals(
+                        "good",
+                        limited.registers("releases", String.class)
+                                .get("v7")
+                                .orElseThrow()
+                                .value());
+                assertRefused("administer", () -> limited.propose(new Motion.Issue("a", 1)));
+            }
             assertListensOnlyWhereItWasTold(members);
             receipt = members.of("b").receipt("releases", "v7");
         }

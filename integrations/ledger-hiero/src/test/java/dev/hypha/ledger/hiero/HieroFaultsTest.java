@@ -6,6 +6,7 @@ import static dev.hypha.ledger.Steps.carry;
 import static dev.hypha.ledger.Steps.weighted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.coordination.Condition;
@@ -129,16 +130,15 @@ class HieroFaultsTest {
         members.redirect("c", Map.of("d", twin));
         members.redirect("d", Map.of("c", nowhere));
         members.redirect("twin", Map.of("a", nowhere, "b", nowhere));
+        // Their first events already contradict each other. Once the others have seen that, they shun both.
+        lieAsTwins("k0");
         members.started().start("twin");
         numbers("a").put("ready", 1L);
         List<String> all = List.of("a", "b", "c", "d", "twin");
         Map<String, Set<String>> proven = new ConcurrentHashMap<>();
         for (int round = 0; round < 10; round++) {
             String key = "k" + round;
-            for (String each : List.of("d", "twin")) {
-                members.lie(
-                        each, List.of(Steps.command(Steps.put("numbers", key, '"' + each + '"', Condition.absent()))));
-            }
+            lieAsTwins(key);
             numbers("a").put("ready", 1L);
             members.lie("b", List.of(Steps.command(Steps.put("numbers", key, "\"b\"", Condition.absent()))));
             Await.until(() ->
@@ -160,12 +160,15 @@ class HieroFaultsTest {
                     })
                     .toList());
         }
-        System.out.println(proven);
         assertEquals(
                 Collections.nCopies(10, 1),
                 proven.values().stream().map(Set::size).toList());
+        assertNotEquals(List.of(), members.contradictions(), "no member has seen the events of both twins");
+    }
+
+    private void lieAsTwins(String key) {
         for (String each : List.of("d", "twin")) {
-            assertTrue(members.hasLogged(each, "is active"), each + " has never taken part");
+            members.lie(each, List.of(Steps.command(Steps.put("numbers", key, '"' + each + '"', Condition.absent()))));
         }
     }
 

@@ -34,7 +34,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Members in processes on loopback, each the only node of its own cluster, with a client in this JVM.
+/// Members in processes on loopback, each the only node of a cluster with its own authority, and with a client in
+/// this JVM.
 final class HieroMembers implements Members {
     /// Below the ports that the system gives to connections, so that they stay free while a member restarts.
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000 + 100 * new Random().nextInt(100));
@@ -47,9 +48,15 @@ final class HieroMembers implements Members {
     private static final class Site {
         MemberFolder folder;
         final int port = freePort();
-        final List<String> options = new ArrayList<>(List.of("--listen", "tcp://127.0.0.1:" + port));
+        final List<String> options = new ArrayList<>();
+        final Organisation organisation;
         MemberProcess process;
         ClusterRuntime client;
+
+        Site(Path home, String name) {
+            organisation = new Organisation(home.resolve("cluster-" + name), name, port);
+            options.addAll(List.of("--config", organisation.nodeConfiguration().toString()));
+        }
     }
 
     /// Founds a ledger whose members do not run yet.
@@ -81,7 +88,7 @@ final class HieroMembers implements Members {
     }
 
     private Member create(String name, long weight) {
-        Site site = new Site();
+        Site site = new Site(root, name);
         site.folder = MemberFolder.create(root.resolve(name), name, "127.0.0.1:" + freePort(), weight);
         sites.put(name, site);
         return site.folder.member();
@@ -93,7 +100,7 @@ final class HieroMembers implements Members {
         for (String file : List.of("key.pem", "member.json", "founding.json")) {
             Files.copy(folder(of).resolve(file), folder(name).resolve(file));
         }
-        Site site = new Site();
+        Site site = new Site(root, name);
         site.folder = MemberFolder.open(folder(name));
         int port = freePort();
         site.options.addAll(List.of("--bind", "127.0.0.1:" + port));
@@ -107,6 +114,10 @@ final class HieroMembers implements Members {
 
     Member member(String name) {
         return sites.get(name).folder.member();
+    }
+
+    Organisation organisation(String member) {
+        return sites.get(member).organisation;
     }
 
     int clusterPort(String member) {
@@ -163,11 +174,7 @@ final class HieroMembers implements Members {
     public synchronized Ledger of(String member) {
         Site site = sites.get(member);
         if (site.client == null) {
-            site.client = ClusterRuntime.builder()
-                    .client()
-                    .peers("tcp://127.0.0.1:" + site.port)
-                    .connectInBackground()
-                    .start();
+            site.client = site.organisation.connect("program");
         }
         return Ledger.of(site.client, founding.name()).within(Steps.LONG);
     }
