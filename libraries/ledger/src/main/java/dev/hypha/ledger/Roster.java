@@ -51,7 +51,12 @@ public record Roster(long number, List<Member> members) {
     /// @param name its name
     /// @return empty if it is not in this roster
     public Optional<Member> member(String name) {
-        return members.stream().filter(each -> each.name().equals(name)).findAny();
+        for (Member each : members) { // asked for every command, so without a stream
+            if (each.name().equals(name)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     /// The names of all members.

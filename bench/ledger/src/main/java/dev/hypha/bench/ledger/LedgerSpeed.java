@@ -27,9 +27,7 @@ public final class LedgerSpeed {
     private static final int FIRST_PORT = 27_300;
     private static final Duration IDLE = Duration.ofSeconds(15);
 
-    /// With four JVMs on few cores, the second compiler would still be at work when the measurement ends.
-    private static final List<String> JAVA_OPTIONS =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms512m", "-Xmx1g");
+    private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xms512m", "-Xmx1g");
 
     private LedgerSpeed() {}
 
@@ -65,7 +63,7 @@ public final class LedgerSpeed {
     }
 
     private static Figures measure(Class<?> main, Path folder) throws IOException, InterruptedException {
-        System.err.println("measuring " + main.getSimpleName() + ", for about a minute and a half");
+        System.err.println("measuring " + main.getSimpleName() + ", for about three minutes");
         List<Process> members = new ArrayList<>();
         try {
             for (int i = 0; i < 4; i++) {
@@ -80,7 +78,7 @@ public final class LedgerSpeed {
                         main.getName(),
                         folder.resolve("" + i).toString(),
                         "" + i,
-                        "" + (FIRST_PORT + i)));
+                        "" + FIRST_PORT));
                 members.add(new ProcessBuilder(command)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start());
@@ -89,7 +87,7 @@ public final class LedgerSpeed {
                 ask(each, "latency 2");
             }
             Process first = members.getFirst();
-            ask(first, "load 500 5"); // warms up
+            ask(first, "load 4000 70"); // four JVMs on few cores need that long to compile
             double millis = ask(first, "latency 31");
             double beforeIdle = processorSeconds(members);
             Thread.sleep(IDLE);

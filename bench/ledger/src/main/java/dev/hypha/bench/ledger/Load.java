@@ -23,6 +23,10 @@ final class Load {
     }
 
     static void serve(Writer writer) throws Exception {
+        // A write can wait for ever, and then nothing would notice the end of the input.
+        ProcessHandle.current().parent().ifPresent(parent -> {
+            var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+        });
         for (String line = IO.readln(); line != null; line = IO.readln()) {
             String[] words = line.split(" ", -1);
             int count = Integer.parseInt(words[1]);

@@ -70,6 +70,8 @@ public final class HieroSettings {
                 .withValue("recycleBin.collectionPeriod", "1h")
                 // Its periods follow a time that a minority can stop. The engine counts rounds instead.
                 .withValue("state.periodicSnapshotsEnabled", "false")
+                // A busy member may be 25 rounds behind, and by default its signatures would then come too late.
+                .withValue("state.roundsToKeepForSigning", "60")
                 .withValue("state.signedStateDisk", "2");
         changes.forEach((key, value) -> {
             if (key.equals("gossip.endpointOverrides")) {

@@ -6,6 +6,7 @@ import dev.hypha.coordination.Write;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.ledger.SpaceRules;
 import dev.hypha.ledger.internal.proof.RegisterCell;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,9 +69,11 @@ final class SpaceGuard {
         return rules;
     }
 
-    /// Checks what does not depend on the state.
-    static void checkForm(List<Write> writes) {
-        for (Write each : writes.stream().filter(it -> !isRequirement(it)).toList()) {
+    /// Checks what does not depend on the state, and returns the parts that write.
+    static List<Write> checkForm(List<Write> parts) {
+        List<Write> writes = new ArrayList<>(parts);
+        writes.removeIf(SpaceGuard::isRequirement);
+        for (Write each : writes) {
             if (each.key().startsWith(IMPORTED)) {
                 throw Refusal.notAllowed("'" + each.key() + "' begins with @, so only an import can write it");
             } else if (each.json().filter(json -> !JsonText.isOneValue(json)).isPresent()) {
@@ -79,9 +82,10 @@ final class SpaceGuard {
                         "the text for '" + each.key() + "' is not one value of JSON with at most 500 levels");
             }
         }
-        if (writes.stream().allMatch(SpaceGuard::isRequirement)) {
+        if (writes.isEmpty()) {
             throw Refusal.notAllowed("a commit has only requirements; add a write");
         }
+        return writes;
     }
 
     private static boolean isRequirement(Write write) {
@@ -90,9 +94,8 @@ final class SpaceGuard {
 
     /// Makes a commit that has its approvals or needs none, and returns the revision of its last write.
     long commit(String author, SpaceRules rules, List<Write> parts) {
-        checkForm(parts);
+        List<Write> writes = checkForm(parts);
         parts.forEach(each -> checkConditions(author, each));
-        List<Write> writes = parts.stream().filter(each -> !isRequirement(each)).toList();
         rules.rule().ifPresent(rule -> modules.check(rule, author, writes));
         return registers.commit(author, writes, locks.table);
     }
