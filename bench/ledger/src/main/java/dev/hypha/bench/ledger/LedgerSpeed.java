@@ -27,7 +27,9 @@ public final class LedgerSpeed {
     private static final int FIRST_PORT = 27_300;
     private static final Duration IDLE = Duration.ofSeconds(15);
 
-    private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xms512m", "-Xmx1g");
+    /// With four JVMs on few cores, the second compiler would still be at work when the measurement ends.
+    private static final List<String> JAVA_OPTIONS =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms512m", "-Xmx1g");
 
     private LedgerSpeed() {}
 
@@ -63,7 +65,7 @@ public final class LedgerSpeed {
     }
 
     private static Figures measure(Class<?> main, Path folder) throws IOException, InterruptedException {
-        System.err.println("measuring " + main.getSimpleName() + ", for about three minutes");
+        System.err.println("measuring " + main.getSimpleName() + ", for about two minutes");
         List<Process> members = new ArrayList<>();
         try {
             for (int i = 0; i < 4; i++) {
@@ -87,7 +89,7 @@ public final class LedgerSpeed {
                 ask(each, "latency 2");
             }
             Process first = members.getFirst();
-            ask(first, "load 4000 70"); // four JVMs on few cores need that long to compile
+            ask(first, "load 4000 20"); // warms up
             double millis = ask(first, "latency 31");
             double beforeIdle = processorSeconds(members);
             Thread.sleep(IDLE);

@@ -6,15 +6,16 @@ import com.hedera.pbj.runtime.io.buffer.Bytes;
 import dev.hypha.ledger.internal.proof.Hashes;
 import dev.hypha.ledger.spi.LedgerEngine;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.hiero.consensus.model.transaction.TimestampedTransaction;
 
 /// The transactions that wait for this member's next event. The first byte of each says whether it is a command, or
-/// the signature of a state. Thread safe.
+/// the signature of a state. Any thread may add, without waiting for a lock, and one takes.
 final class Outbox {
     /// The size of an event's transactions, unless it has only one.
     private static final int BATCH_BYTES = 200_000;
@@ -26,34 +27,34 @@ final class Outbox {
     private static final byte SIGNATURE = 'S';
     private static final int SIGNATURE_BYTES = 64;
 
-    private final Queue<Bytes> signatures = new ArrayDeque<>();
-    private final Queue<Bytes> commands = new ArrayDeque<>();
-    private long bytes;
+    private final Queue<Bytes> signatures = new ConcurrentLinkedQueue<>();
+    private final Queue<Bytes> commands = new ConcurrentLinkedQueue<>();
+    private final AtomicLong bytes = new AtomicLong();
 
     /// Drops the command if too many wait. Its sender repeats it.
-    synchronized void add(byte[] command) {
-        if (bytes < WAITING_BYTES_MAX && command.length <= LedgerEngine.COMMAND_BYTES_MAX) {
+    void add(byte[] command) {
+        if (bytes.get() < WAITING_BYTES_MAX && command.length <= LedgerEngine.COMMAND_BYTES_MAX) {
             commands.add(Bytes.wrap(new byte[] {COMMAND}).append(Bytes.wrap(command)));
-            bytes += command.length + 1;
+            bytes.addAndGet(command.length + 1);
         }
     }
 
-    synchronized void add(StateSignatureTransaction signature) {
+    void add(StateSignatureTransaction signature) {
         signatures.add(
                 Bytes.wrap(new byte[] {SIGNATURE}).append(StateSignatureTransaction.PROTOBUF.toBytes(signature)));
     }
 
-    synchronized boolean hasSignatures() {
+    boolean hasSignatures() {
         return !signatures.isEmpty();
     }
 
     /// Signatures come first, because no command is answered without them.
-    synchronized List<TimestampedTransaction> take(Instant now) {
+    List<TimestampedTransaction> take(Instant now) {
         List<TimestampedTransaction> batch = new ArrayList<>();
         for (long size = 0; size < BATCH_BYTES && !(signatures.isEmpty() && commands.isEmpty()); ) {
             boolean signature = !signatures.isEmpty();
             Bytes next = (signature ? signatures : commands).remove();
-            bytes -= signature ? 0 : next.length();
+            bytes.addAndGet(signature ? 0 : -next.length());
             size += next.length();
             batch.add(new TimestampedTransaction(next, now));
         }

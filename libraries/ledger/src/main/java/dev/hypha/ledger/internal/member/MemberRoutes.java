@@ -15,12 +15,11 @@ import dev.hypha.ledger.internal.state.Action;
 import dev.hypha.spi.internal.Durations;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 
@@ -29,13 +28,13 @@ final class MemberRoutes implements Routes {
     static final String NO_QUORUM = "the members with more than two thirds of the weight do not answer it";
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /// Not predictable, because equal ids would share an outcome.
-    private static final SecureRandom IDS = new SecureRandom();
+    /// Each program begins elsewhere, because equal ids would share an outcome.
+    private static final AtomicLong IDS = new AtomicLong(new SecureRandom().nextLong());
 
     private final String ledger;
     private final MemberLink link;
     private final AtomicLong outcomesSeen = new AtomicLong();
-    private final Map<Question, CompletableFuture<?>> proposing = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Set<CompletableFuture<?>> proposing = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     MemberRoutes(String ledger, MemberLink link) {
@@ -44,7 +43,7 @@ final class MemberRoutes implements Routes {
     }
 
     static Question act(Action action) {
-        return new Question.Act(IDS.nextLong(), Optional.empty(), action);
+        return new Question.Act(IDS.incrementAndGet(), Optional.empty(), action);
     }
 
     /// Returns a final answer, which may be a refusal.
@@ -109,10 +108,9 @@ final class MemberRoutes implements Routes {
     /// A caller that gives up does not stop its command, so that [#afterEarlierProposals] can wait for it.
     @Override
     public CompletableFuture<Reply> propose(Command command, boolean votes, Duration timeout) {
-        Question question = act(new Action.Operate(command));
-        CompletableFuture<Reply> reply = inBackground(question, timeout);
-        proposing.put(question, reply);
-        return reply.whenComplete((_, _) -> proposing.remove(question));
+        CompletableFuture<Reply> reply = inBackground(act(new Action.Operate(command)), timeout);
+        proposing.add(reply);
+        return reply.whenComplete((_, _) -> proposing.remove(reply));
     }
 
     @Override
@@ -128,7 +126,7 @@ final class MemberRoutes implements Routes {
 
     @Override
     public CompletableFuture<?> afterEarlierProposals() {
-        return Exchange.all(List.copyOf(proposing.values()));
+        return Exchange.all(List.copyOf(proposing));
     }
 
     @Override

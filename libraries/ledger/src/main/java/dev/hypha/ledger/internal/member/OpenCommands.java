@@ -11,19 +11,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The commands of a member that have no answer yet. Each is sent until it is applied, and answered when the state
-/// after its round is signed. Guarded by its member.
+/// after its round is signed. Guarded by its member, except for [#add].
 final class OpenCommands {
     private static final long RESEND_MILLIS = 5000;
     private static final long SKIPPED_MILLIS = 300;
 
     /// A query that waits for a change is answered after this time, and its client asks again.
     private static final long WAIT_MILLIS = 10_000;
+
+    /// Thousands of callers would otherwise queue for the member's lock, with the engine's thread among them.
+    private final Queue<Open> arrived = new ConcurrentLinkedQueue<>();
 
     private final Map<Long, Open> unapplied = new LinkedHashMap<>();
     private final List<Open> waiting = new ArrayList<>();
@@ -47,19 +52,27 @@ final class OpenCommands {
     }
 
     int size() {
+        admit();
         return unapplied.size() + ofThisRound.size() + unsigned.size();
     }
 
     void add(Open open, long now) {
         open.dueAt = now + RESEND_MILLIS;
-        @Nullable Open earlier = unapplied.put(open.id, open);
-        if (earlier != null) {
-            earlier.answer.complete(new Answer.Away("the command was sent again"));
+        arrived.add(open);
+    }
+
+    private void admit() {
+        for (Open open = arrived.poll(); open != null; open = arrived.poll()) {
+            @Nullable Open earlier = unapplied.put(open.id, open);
+            if (earlier != null) {
+                earlier.answer.complete(new Answer.Away("the command was sent again"));
+            }
         }
     }
 
     /// Notes that the member had used up its share of the round.
     void skipped(long id, long now) {
+        admit();
         @Nullable Open open = unapplied.get(id);
         if (open != null) {
             open.dueAt = now + SKIPPED_MILLIS;
@@ -67,6 +80,7 @@ final class OpenCommands {
     }
 
     void applied(long id, Result result, long now) {
+        admit();
         @Nullable Open open = unapplied.remove(id);
         if (open != null) {
             open.result = open.query.isPresent() ? Result.NOT_YET : result;
@@ -101,6 +115,7 @@ final class OpenCommands {
     }
 
     List<Open> takeAll() {
+        admit();
         List<Open> all = Stream.of(unsigned, ofThisRound, waiting, unapplied.values())
                 .flatMap(Collection::stream)
                 .toList();
@@ -112,6 +127,7 @@ final class OpenCommands {
     ///
     /// @param sending false while the engine still has the earlier copies
     List<byte[]> tick(long now, boolean sending) {
+        admit();
         waiting.removeIf(each -> each.answer.isDone()
                 || (now > each.dueAt && each.answer.complete(new Answer.Decided(Result.NOT_YET, 0))));
         unapplied.values().removeIf(each -> each.answer.isDone());

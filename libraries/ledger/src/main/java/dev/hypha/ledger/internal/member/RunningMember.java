@@ -54,7 +54,10 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     private long signedRound;
     private long endorseAt = now();
     private boolean commandsInRound;
-    private boolean closed;
+    private volatile boolean closed;
+
+    /// How many outcomes this member has had, as of the last round.
+    private volatile long outcomes;
 
     /// What keeps a member running.
     public interface Host {
@@ -102,7 +105,7 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     public CompletableFuture<Answer> ask(Question question) {
         return switch (question) {
             case Question.Act(long number, Optional<Long> after, Action action) ->
-                send(new LogEntry(number, after.orElseGet(this::outcomes), action), Optional.empty());
+                send(new LogEntry(number, after.orElse(outcomes), action), Optional.empty());
             case Question.Read(Query query) -> send(unrecorded(new Action.Marker()), Optional.of(query));
             case Question.Prove(String space, String key) -> {
                 CompletableFuture<Answer> marked = send(unrecorded(new Action.Marker()), Optional.empty());
@@ -115,10 +118,6 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
         };
     }
 
-    private synchronized long outcomes() {
-        return machine().outcomes(self);
-    }
-
     private static LogEntry unrecorded(Action action) {
         return new LogEntry(ThreadLocalRandom.current().nextLong(), 0, action);
     }
@@ -129,13 +128,12 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
             return refusal("HYP-LEDGER-009 the command has " + command.command.length + " bytes, and the limit is "
                     + LedgerEngine.COMMAND_BYTES_MAX + "; use smaller values");
         }
-        synchronized (this) {
-            if (closed) {
-                return CompletableFuture.completedFuture(new Answer.Away("it has stopped"));
-            }
-            open.add(command, now());
+        open.add(command, now());
+        if (closed) { // after the adding, so that either this or close() answers
+            return CompletableFuture.completedFuture(new Answer.Away("it has stopped"));
         }
         engine.submit(command.command);
+
         return command.answer;
     }
 
@@ -238,6 +236,7 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
             machine.close();
         }
         machine = new LedgerMachine(founding, state, RunningMember::now);
+        outcomes = machine.outcomes(self);
         open.stateReplaced(now());
         return rosterOfState();
     }
@@ -273,6 +272,7 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     public synchronized boolean endRound(long number, Cells state) {
         round = number;
         machine().endRound(state);
+        outcomes = machine().outcomes(self);
         if (commandsInRound) {
             open.endRound(number, query -> machine().query(self, query));
             commandsInRound = false;
@@ -291,11 +291,9 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     @Override
     public void signed(long number) {
         List<OpenCommands.Open> done;
-        long outcomes;
         synchronized (this) {
             signedRound = number;
             done = open.signed(number);
-            outcomes = outcomes();
         }
         done.forEach(each -> each.answer.complete(new Answer.Decided(each.result, outcomes)));
     }
