@@ -5,7 +5,6 @@ import dev.hypha.graph.Direction;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.LongVertexProgram;
 import dev.hypha.graph.Superstep;
-import java.util.Arrays;
 
 /// Community detection by label propagation, deterministic and synchronous.
 ///
@@ -50,20 +49,7 @@ public record CommunityDetection(int iterations) implements LongVertexProgram {
 
     @Override
     public long reduce(long value, long[] heard, int count) {
-        Arrays.sort(heard, 0, count);
-        long most = value;
-        int mostTimes = 0;
-        for (int i = 0; i < count; ) {
-            int begin = i;
-            while (i < count && heard[i] == heard[begin]) {
-                i++;
-            }
-            if (i - begin > mostTimes) {
-                mostTimes = i - begin;
-                most = heard[begin];
-            }
-        }
-        return most;
+        return count == 0 ? value : LabelCounts.mostFrequent(heard, count);
     }
 
     @Override
