@@ -12,7 +12,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -29,12 +28,12 @@ final class BufferedPartition<T> implements Source.Partition<T> {
     private static final long RETRY_NANOS = 1_000_000_000;
 
     /// Decoded records. `next` also lies behind the aborted records and the ends of transactions that follow them.
-    private record Batch<T>(List<Consumer<Emitter<T>>> records, long next, long bytes) {}
+    private record Batch(List<Object> records, long next, long bytes) {}
 
     final TopicPartition key;
     private final RecordDecoder<T> decoder;
     private final Supplier<Optional<String>> obstacle;
-    private final Queue<Batch<T>> batches = new ConcurrentLinkedQueue<>();
+    private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
 
     /// The end of all records, with those of open transactions.
@@ -64,13 +63,13 @@ final class BufferedPartition<T> implements Source.Partition<T> {
 
     /// Adds records, up to the first that cannot be decoded now. [#fetched] then is the offset of that one.
     void add(List<ConsumerRecord<byte[], byte[]>> records, long after) {
-        List<Consumer<Emitter<T>>> decoded = new ArrayList<>(records.size());
+        List<Object> decoded = new ArrayList<>(records.size());
         Optional<String> failure = Optional.empty();
         long size = BYTES_OF_A_RECORD;
         long reached = after;
         for (ConsumerRecord<byte[], byte[]> record : records) {
             try {
-                decoded.add(decoder.decode(record));
+                decoder.decode(record, decoded);
             } catch (IOException e) {
                 failure = Optional.of(String.valueOf(e.getMessage()));
                 if (!failure.equals(undecodable)) {
@@ -83,7 +82,7 @@ final class BufferedPartition<T> implements Source.Partition<T> {
             size += BYTES_OF_A_RECORD + record.serializedKeySize() + record.serializedValueSize();
         }
         bytes.addAndGet(size);
-        batches.add(new Batch<>(decoded, reached, size));
+        batches.add(new Batch(decoded, reached, size));
         fetched = reached;
         undecodable = failure;
     }
@@ -120,9 +119,9 @@ final class BufferedPartition<T> implements Source.Partition<T> {
 
     @Override
     public Supply read(Emitter<T> out) {
-        Batch<T> batch = batches.poll();
+        Batch batch = batches.poll();
         if (batch != null) {
-            batch.records.forEach(record -> record.accept(out));
+            RecordDecoder.emit(batch.records, out);
             next = batch.next;
             bytes.addAndGet(-batch.bytes);
         }

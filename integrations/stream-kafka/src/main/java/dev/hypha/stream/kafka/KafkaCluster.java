@@ -98,6 +98,7 @@ public final class KafkaCluster {
                         "auto.offset.reset", "none",
                         "enable.auto.commit", "false",
                         "allow.auto.create.topics", "false",
+                        "receive.buffer.bytes", "-1", // the system's, which grows; Kafka's 64 KB take many more reads
                         "max.poll.records", String.valueOf(Columns.ROWS),
                         "fetch.max.wait.ms", "50"), // a resumed partition waits for the fetch of the idle ones
                 all -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));

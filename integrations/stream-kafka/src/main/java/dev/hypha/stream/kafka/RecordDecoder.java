@@ -6,9 +6,9 @@ import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.spi.Emitter;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -34,23 +34,37 @@ final class RecordDecoder<T> {
         }
     }
 
-    /// Reads a record, and returns what the worker is to do with it.
+    /// Marks a record that gives no event, as an event may itself be a [Broken].
+    private record Refused(Broken why) {}
+
+    /// Reads a record, and adds what [#emit] is to pass on.
     ///
     /// @throws IOException if it cannot be read now
-    Consumer<Emitter<T>> decode(ConsumerRecord<byte[], byte[]> record) throws IOException {
+    void decode(ConsumerRecord<byte[], byte[]> record, List<Object> decoded) throws IOException {
         if (skipsTombstones && record.value() == null) {
-            return _ -> {};
+            return;
         }
         try {
-            @SuppressWarnings("unchecked") // the readers are those of T or of its parts
-            T event = (T) (keys.isPresent() ? whole(record, keys.get()) : value(record));
-            return out -> out.emit(event);
+            decoded.add(keys.isPresent() ? whole(record, keys.get()) : value(record));
+
         } catch (IllegalArgumentException e) {
             Broken broken = Broken.of(
                     record.topic() + "-" + record.partition() + ", offset " + record.offset(),
                     String.valueOf(e.getMessage()),
                     Objects.requireNonNullElse(record.value(), new byte[0]));
-            return out -> out.broken(broken);
+            decoded.add(new Refused(broken));
+        }
+    }
+
+    /// Passes on decoded records. Any thread may call it.
+    @SuppressWarnings("unchecked") // the readers are those of T or of its parts
+    static <T> void emit(List<Object> decoded, Emitter<T> out) {
+        for (Object each : decoded) {
+            if (each instanceof Refused(Broken why)) {
+                out.broken(why);
+            } else {
+                out.emit((T) each);
+            }
         }
     }
 
