@@ -2,11 +2,13 @@ package dev.hypha.stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.stream.internal.state.MemoryState;
 import dev.hypha.stream.spi.StateStore;
 import java.util.Arrays;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,15 @@ class MemoryStateTest extends StateContract {
                 expected.add(key);
                 state.put(key, key);
             }
-            state.snapshot().forEach((key, _) -> assertArrayEquals(expected.pollFirst(), key));
+            byte[] from = {};
+            byte[] end = {-1};
+            for (byte[] key : expected) {
+                assertArrayEquals(key, state.get(key).orElseThrow());
+                assertEquals(Optional.empty(), state.first(from, key));
+                assertArrayEquals(key, state.first(from, end).orElseThrow().getKey());
+                from = Arrays.copyOf(key, key.length + 1);
+            }
+            state.snapshot().forEach((key, _) -> assertTrue(expected.remove(key)));
         }
         assertEquals(0, expected.size());
     }

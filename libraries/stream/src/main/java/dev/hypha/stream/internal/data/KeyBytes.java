@@ -1,14 +1,14 @@
-package dev.hypha.stream.internal.operator;
+package dev.hypha.stream.internal.data;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of a key, for maps on the heap. Comparable, so that keys with the same hash are still found quickly.
-final class KeyBytes implements Comparable<KeyBytes> {
-    final byte[] bytes;
+public final class KeyBytes implements Comparable<KeyBytes> {
+    public final byte[] bytes;
     private final int hash;
 
-    KeyBytes(byte[] bytes) {
+    public KeyBytes(byte[] bytes) {
         this.bytes = bytes;
         int mixed = 0;
         for (byte each : bytes) { // Arrays.hashCode gives many small numbers the same hash

@@ -41,6 +41,9 @@ final class UsualRows {
     /// The cell of this column tells a row from an empty one, and from another header.
     private final int firstUsed;
 
+    /// The inner columns of whole numbers. The search for their last digit also finds the end of the cell.
+    private final boolean[] isWhole;
+
     private UsualRows(
             RecordAccess access,
             List<CsvField> fields,
@@ -60,6 +63,11 @@ final class UsualRows {
                 .filter(column -> fieldOfColumn[column] != NONE)
                 .findFirst()
                 .orElseThrow();
+        this.isWhole = new boolean[fieldOfColumn.length];
+        for (int column = firstUsed + 1; column < fieldOfColumn.length - 1; column++) {
+            int field = fieldOfColumn[column];
+            isWhole[column] = field != NONE && (types[field] == long.class || types[field] == int.class);
+        }
     }
 
     /// Returns nothing if the file has no usual rows.
@@ -105,6 +113,17 @@ final class UsualRows {
         @Nullable Object[] values = absent.clone();
         int at = from;
         for (int column = 0; column < fieldOfColumn.length; column++) {
+            int digits = isWhole[column] && at < to ? Words.leadingDigits(Words.at(bytes, at)) : 0;
+            if (digits > 0
+                    && at + digits < to
+                    && bytes[at + digits] == separator
+                    && numbers[fieldOfColumn[column]].takesDigits()) {
+                long number = Words.number(Words.at(bytes, at), digits);
+                values[fieldOfColumn[column]] =
+                        types[fieldOfColumn[column]] == long.class ? (Object) number : (Object) (int) number;
+                at += digits + 1;
+                continue;
+            }
             int end = plainEnd(bytes, at, to);
             int quote = 0;
             boolean isPlain = end < to && (bytes[end] == separator || isLineEnd(bytes[end]));

@@ -6,6 +6,7 @@ import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.data.Copies;
+import dev.hypha.stream.internal.data.KeyBytes;
 import dev.hypha.stream.internal.data.Shape;
 import java.time.Instant;
 import java.util.HashMap;

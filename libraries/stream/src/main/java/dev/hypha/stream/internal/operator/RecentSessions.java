@@ -2,14 +2,21 @@ package dev.hypha.stream.internal.operator;
 
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.data.KeyBytes;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The sessions of the latest mail, merged on the heap. Each event extends its session, and to change a stored one
-/// takes five operations of the store; so a session stays here until it ends, or until a checkpoint needs it.
+/// takes five operations of the store; so a session stays here, unless a checkpoint needs it or it meets a stored one.
 final class RecentSessions {
     private static final int SESSIONS_MAX = 1 << 16;
     private static final int BYTES_MAX = 4 << 20;
@@ -17,18 +24,23 @@ final class RecentSessions {
     /// Bounds the search among the sessions of one key.
     private static final int OF_KEY_MAX = 16;
 
-    /// Takes over sessions. They may overlap each other, and stored ones.
-    @FunctionalInterface
+    /// Where the other sessions are.
     interface Store {
+        /// Takes over a session, which may overlap stored ones.
         void add(byte[] key, long start, long end, byte[] accumulator);
+
+        boolean overlaps(byte[] key, long start, long end);
     }
 
-    private static final class Recent {
-        final int slot;
+    /// A session that overlaps no other recent one.
+    static final class Recent {
+        final byte[] key;
+        private final int slot;
         long start;
         long end;
 
-        Recent(int slot, long start, long end) {
+        private Recent(byte[] key, int slot, long start, long end) {
+            this.key = key;
             this.slot = slot;
             this.start = start;
             this.end = end;
@@ -39,11 +51,18 @@ final class RecentSessions {
     private final Store store;
     private final ByteWriter scratch = new ByteWriter();
     private final Map<KeyBytes, List<Recent>> byKey = new LinkedHashMap<>();
+
+    /// Those that no event can extend any more, and that overlap no stored one.
+    private final Queue<Recent> ended = new PriorityQueue<>(Comparator.<Recent>comparingLong(each -> each.end)
+            .thenComparing(each -> each.key, Arrays::compareUnsigned));
+
     private int slots;
     private long bytes;
 
-    /// No session ends before this time.
+    /// No open session ends before this time.
     private long firstEnd = Long.MAX_VALUE;
+
+    private boolean isSettled = true;
 
     RecentSessions(Cells cells, Store store) {
         this.cells = cells;
@@ -58,78 +77,103 @@ final class RecentSessions {
             storeAll();
         }
         List<Recent> sessions = byKey.computeIfAbsent(new KeyBytes(key), _ -> new ArrayList<>(2));
-        Recent session = overlapping(sessions, key, start, end);
-        session.start = Math.min(session.start, start);
-        session.end = Math.max(session.end, end);
+        Recent session = joined(sessions, key, start, end);
         firstEnd = Math.min(firstEnd, session.end);
+        isSettled = false;
         bytes += mail.length();
         cells.merge(session.slot, mail);
     }
 
-    private Recent overlapping(List<Recent> sessions, byte[] key, long start, long end) {
-        for (int at = sessions.size() - 1; at >= 0; at--) {
+    /// The session that covers a span, after it has taken in all others that the span overlaps.
+    private Recent joined(List<Recent> sessions, byte[] key, long start, long end) {
+        @Nullable Recent first = null;
+        for (int at = 0; at < sessions.size(); at++) {
             Recent each = sessions.get(at);
             if (start < each.end && each.start < end) {
-                return each;
+                if (first == null) {
+                    first = each;
+                } else {
+                    cells.write(each.slot, scratch);
+                    cells.merge(first.slot, new ByteReader(scratch.take()));
+                    sessions.remove(at--);
+                }
+                first.start = Math.min(first.start, Math.min(start, each.start));
+                first.end = Math.max(first.end, Math.max(end, each.end));
             }
         }
-        if (sessions.size() == OF_KEY_MAX) {
-            store(key, sessions.removeFirst());
+        if (first != null) {
+            return first;
+        } else if (sessions.size() == OF_KEY_MAX) {
+            store(sessions.removeFirst());
         }
-        sessions.add(new Recent(slots, start, end));
+        sessions.add(new Recent(key, slots, start, end));
         cells.grow(++slots);
         bytes += key.length;
         return sessions.getLast();
     }
 
-    /// Stores the sessions that end at a time or before it.
-    void storeEndingBy(long time) {
-        if (firstEnd > time) {
-            return;
+    /// Closes the sessions that end at a time or before it. See [#firstEnded].
+    void endBy(long time) {
+        if (firstEnd <= time) {
+            removeIf(session -> session.end <= time && (storeIfOverlapping(session) || ended.add(session)));
         }
-        firstEnd = Long.MAX_VALUE;
-        byKey.entrySet().removeIf(each -> {
-            List<Recent> sessions = each.getValue();
-            var _ = storeIf(each.getKey().bytes, sessions, session -> session.end <= time);
-            sessions.forEach(session -> firstEnd = Math.min(firstEnd, session.end));
-            return sessions.isEmpty();
-        });
-        if (byKey.isEmpty()) {
-            cells.clear();
-            slots = 0;
-            bytes = 0;
+    }
+
+    /// Makes [#nextDue] and the timers of the stored sessions exact.
+    void settle() {
+        if (!isSettled) {
+            removeIf(this::storeIfOverlapping);
+            isSettled = true;
         }
+    }
+
+    private boolean storeIfOverlapping(Recent session) {
+        return store.overlaps(session.key, session.start, session.end) && store(session);
     }
 
     void storeAll() {
-        storeEndingBy(Long.MAX_VALUE);
+        ended.forEach(this::store);
+        ended.clear();
+        removeIf(this::store);
+        cells.clear();
+        slots = 0;
+        bytes = 0;
     }
 
-    /// Stores the sessions of a key that begin before a time, and returns whether there were any.
+    private void removeIf(Predicate<Recent> isTaken) {
+        firstEnd = Long.MAX_VALUE;
+        byKey.values().removeIf(sessions -> {
+            sessions.removeIf(isTaken);
+            sessions.forEach(session -> firstEnd = Math.min(firstEnd, session.end));
+            return sessions.isEmpty();
+        });
+    }
+
+    /// Stores the open sessions of a key that begin before a time, and returns whether there were any.
     boolean storeBeginningBefore(byte[] key, long time) {
         List<Recent> sessions = byKey.get(new KeyBytes(key));
-        return sessions != null && storeIf(key, sessions, session -> session.start < time);
+        return sessions != null && sessions.removeIf(session -> session.start < time && store(session));
     }
 
-    private boolean storeIf(byte[] key, List<Recent> sessions, Predicate<Recent> test) {
-        int before = sessions.size();
-        for (int at = 0; at < sessions.size(); ) {
-            if (test.test(sessions.get(at))) {
-                store(key, sessions.remove(at));
-            } else {
-                at++;
-            }
-        }
-        return sessions.size() < before;
-    }
-
-    private void store(byte[] key, Recent session) {
+    /// Returns true, for the tests of `removeIf`.
+    private boolean store(Recent session) {
         cells.write(session.slot, scratch);
-        store.add(key, session.start, session.end, scratch.take());
+        store.add(session.key, session.start, session.end, scratch.take());
+        return true;
+    }
+
+    /// The closed session that has ended first.
+    Optional<Recent> firstEnded() {
+        return Optional.ofNullable(ended.peek());
+    }
+
+    /// Removes that session, and returns its result.
+    Object takeResult() {
+        return cells.result(ended.remove().slot);
     }
 
     /// See [KeyedOperator#nextDue]. It may be earlier, if a session has been extended.
     long nextDue() {
-        return firstEnd;
+        return Math.min(firstEnd, firstEnded().map(session -> session.end).orElse(Long.MAX_VALUE));
     }
 }

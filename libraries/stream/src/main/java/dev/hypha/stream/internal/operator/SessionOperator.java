@@ -1,23 +1,20 @@
 package dev.hypha.stream.internal.operator;
 
-import dev.hypha.stream.Columns;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Bytes;
+import dev.hypha.stream.internal.data.KeyBytes;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.IntStream;
 
-/// Aggregates sessions. Each event begins a session of its own; the owner of its key merges those that overlap.
-final class SessionOperator extends KeyedOperator {
-    private static final int[] OWN_SLOTS = IntStream.range(0, Columns.ROWS).toArray();
-
+/// Aggregates sessions. Workers send parts of them, and the owner of a key merges those that overlap.
+final class SessionOperator extends KeyedOperator implements RecentSessions.Store {
     private record Session(long start, long end, ByteBuffer accumulator) {
         static Session read(ByteReader in) {
             return new Session(in.number(), in.number(), ByteBuffer.wrap(in.block()));
@@ -33,6 +30,7 @@ final class SessionOperator extends KeyedOperator {
     private final long gap;
     private final Cells cells;
     private final Timers timers;
+    private final SessionParts parts;
     private final RecentSessions recent;
     private final ByteWriter scratch = new ByteWriter();
     /// The latest session of the most recent keys. Each extension of a session leaves a deleted entry, and a search in
@@ -45,36 +43,30 @@ final class SessionOperator extends KeyedOperator {
         this.gap = gap;
         this.cells = aggregation.cells().get();
         this.timers = new Timers(context);
-        this.recent = new RecentSessions(aggregation.cells().get(), this::add);
+        this.parts = new SessionParts(context, aggregation, gap);
+        this.recent = new RecentSessions(aggregation.cells().get(), this);
     }
 
     @Override
     public void accept(Batch batch) {
-        Object[] keys = aggregation.key().of(batch);
-        sample.take(batch.size(), row -> keys[row]);
-        cells.clear();
-        cells.grow(batch.size());
-        cells.add(batch, OWN_SLOTS);
+        parts.add(batch, eventTime(), sample);
         for (int row = 0; row < batch.size(); row++) {
             long time = batch.times()[row];
             if (time < eventTime()) {
                 aggregation.late(batch.rows()[row], time, Window.of(time, time + gap), eventTime(), context);
-            } else {
-                cells.write(row, scratch);
-                aggregation
-                        .key()
-                        .mail(keys[row], context)
-                        .number(time)
-                        .number(time + gap)
-                        .drain(scratch);
             }
         }
     }
 
     @Override
+    public void flush(long time) {
+        parts.flush();
+    }
+
+    @Override
     public void receive(List<ByteReader> mail) {
         if (mail.stream().noneMatch(ByteReader::hasMore)) {
-            recent.storeAll(); // so that a job at rest knows exactly when its next result is due
+            recent.settle(); // so that a job at rest knows exactly when its next result is due
         }
         for (ByteReader in : mail) {
             while (in.hasMore()) {
@@ -94,7 +86,13 @@ final class SessionOperator extends KeyedOperator {
         recent.storeAll();
     }
 
-    private void add(byte[] key, long start, long end, byte[] accumulator) {
+    @Override
+    public boolean overlaps(byte[] key, long start, long end) {
+        return firstEndingAfter(key, start).filter(next -> next.start < end).isPresent();
+    }
+
+    @Override
+    public void add(byte[] key, long start, long end, byte[] accumulator) {
         try {
             begin();
             cells.merge(0, context.reader(accumulator));
@@ -174,27 +172,38 @@ final class SessionOperator extends KeyedOperator {
 
     @Override
     public boolean fire() {
-        recent.storeEndingBy(eventTime());
-        return timers.fire(eventTime(), (time, key, _) -> {
-            if (recent.storeBeginningBefore(key, time + 1)) {
-                // They may have extended this session, which then has a timer of its own.
-                if (context.store().get(stored(key, time + 1)).isPresent()) {
-                    timers.set(time, key);
-                }
-                return;
+        recent.endBy(eventTime());
+        for (var first = recent.firstEnded(); first.isPresent(); first = recent.firstEnded()) {
+            RecentSessions.Recent session = first.get();
+            if (!timers.fire(session.end - 1, this::closeStored) || !context.hasRoom()) {
+                return false;
             }
-            byte[] stored = stored(key, time + 1);
-            Session session =
-                    Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
-            context.store().delete(stored);
-            latest.remove(new KeyBytes(key), new Span(session.start, session.end));
-            begin();
-            merge(session);
-            Object decoded = aggregation.key().codec().read(new ByteReader(key));
-            context.emit(
-                    aggregation.results().create(decoded, Window.of(session.start, session.end), cells.result(0)),
-                    time);
-        });
+            emit(session.key, session.start, session.end, recent.takeResult());
+        }
+        return timers.fire(eventTime(), this::closeStored);
+    }
+
+    private void closeStored(long time, byte[] key, byte[] unusedContent) {
+        if (recent.storeBeginningBefore(key, time + 1)) {
+            // They may have extended this session, which then has a timer of its own.
+            if (context.store().get(stored(key, time + 1)).isPresent()) {
+                timers.set(time, key);
+            }
+            return;
+        }
+        byte[] stored = stored(key, time + 1);
+        Session session =
+                Session.read(new ByteReader(context.store().get(stored).orElseThrow()));
+        context.store().delete(stored);
+        latest.remove(new KeyBytes(key), new Span(session.start, session.end));
+        begin();
+        merge(session);
+        emit(key, session.start, session.end, cells.result(0));
+    }
+
+    private void emit(byte[] key, long start, long end, Object result) {
+        Object decoded = aggregation.key().codec().read(new ByteReader(key));
+        context.emit(aggregation.results().create(decoded, Window.of(start, end), result), end - 1);
     }
 
     @Override

@@ -1,21 +1,53 @@
 package dev.hypha.stream.internal.state;
 
+import dev.hypha.stream.internal.data.KeyBytes;
 import dev.hypha.stream.spi.StateStore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
-/// A worker's state on the heap.
+/// A worker's state on the heap. Keys with the same beginning form a section, which is a hash table until its order is
+/// first asked for: most state is only read by key, and a tree costs a cache miss at every level.
 public final class MemoryState implements StateStore {
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(MemoryState::compare);
+    /// The id of a step, and one letter.
+    private static final int PREFIX_BYTES = 5;
+
+    private final NavigableMap<byte[], Section> sections = new TreeMap<>(MemoryState::compare);
+
+    /// At most one of its maps has entries.
+    private static final class Section {
+        Map<KeyBytes, byte[]> hashed = new HashMap<>();
+        final NavigableMap<byte[], byte[]> sorted = new TreeMap<>(MemoryState::compare);
+        boolean isSorted;
+
+        NavigableMap<byte[], byte[]> inOrder() {
+            if (!isSorted) {
+                hashed.forEach((key, value) -> sorted.put(key.bytes, value));
+                hashed = Map.of();
+                isSorted = true;
+            }
+            return sorted;
+        }
+    }
+
+    private static byte[] prefixOf(byte[] key) {
+        return Arrays.copyOf(key, Math.min(key.length, PREFIX_BYTES));
+    }
+
+    private Section sectionOf(byte[] key) {
+        return sections.computeIfAbsent(prefixOf(key), _ -> new Section());
+    }
 
     /// As `Arrays.compareUnsigned`, whose set-up takes longer than comparing a short key.
     private static int compare(byte[] one, byte[] other) {
@@ -36,34 +68,59 @@ public final class MemoryState implements StateStore {
 
     @Override
     public Optional<byte[]> get(byte[] key) {
-        return Optional.ofNullable(entries.get(key));
+        Section section = sectionOf(key);
+        return Optional.ofNullable(section.isSorted ? section.sorted.get(key) : section.hashed.get(new KeyBytes(key)));
     }
 
     @Override
     public void put(byte[] key, byte[] value) {
-        entries.put(key, value);
+        Section section = sectionOf(key);
+        if (section.isSorted) {
+            section.sorted.put(key, value);
+        } else {
+            section.hashed.put(new KeyBytes(key), value);
+        }
     }
 
     @Override
     public void delete(byte[] key) {
-        entries.remove(key);
+        Section section = sectionOf(key);
+        if (section.isSorted) {
+            section.sorted.remove(key);
+        } else {
+            section.hashed.remove(new KeyBytes(key));
+        }
     }
 
     @Override
     public Optional<Map.Entry<byte[], byte[]>> first(byte[] from, byte[] to) {
-        return Optional.ofNullable(entries.ceilingEntry(from))
-                .filter(entry -> Arrays.compareUnsigned(entry.getKey(), to) < 0);
+        for (var section = sections.ceilingEntry(prefixOf(from));
+                section != null && compare(section.getKey(), to) < 0;
+                section = sections.higherEntry(section.getKey())) {
+            var entry = section.getValue().inOrder().ceilingEntry(from);
+            if (entry != null) {
+                return compare(entry.getKey(), to) < 0 ? Optional.of(entry) : Optional.empty();
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
     public Snapshot snapshot() {
-        byte[][] keys = entries.keySet().toArray(byte[][]::new);
-        byte[][] values = entries.values().toArray(byte[][]::new);
-        return reader -> IntStream.range(0, keys.length).forEach(each -> reader.accept(keys[each], values[each]));
+        List<byte[]> keysAndValues = new ArrayList<>();
+        for (Section section : sections.values()) {
+            section.hashed.forEach((key, value) -> Collections.addAll(keysAndValues, key.bytes, value));
+            section.sorted.forEach((key, value) -> Collections.addAll(keysAndValues, key, value));
+        }
+        return reader -> {
+            for (int at = 0; at < keysAndValues.size(); at += 2) {
+                reader.accept(keysAndValues.get(at), keysAndValues.get(at + 1));
+            }
+        };
     }
 
     @Override
     public void close() {
-        entries.clear();
+        sections.clear();
     }
 }

@@ -56,7 +56,7 @@ public final class Words {
     }
 
     /// The number that the first 1 to 8 bytes have, or a negative one if they are not all digits.
-    static long number(long word, int count) {
+    public static long number(long word, int count) {
         long digits = (word ^ (ONES * '0')) << (Long.SIZE - Byte.SIZE * count);
         if ((((digits + ONES * (0x7F - 9)) | digits) & HIGH_BITS) != 0) {
             return -1;
@@ -64,6 +64,11 @@ public final class Words {
         long pairs = (10 * digits + (digits >>> 8)) & 0x00FF00FF00FF00FFL;
         long fours = (100 * pairs + (pairs >>> 16)) & 0x0000FFFF0000FFFFL;
         return (10_000 * fours + (fours >>> 32)) & 0xFFFFFFFFL;
+    }
+
+    /// How many digits a word begins with.
+    public static int leadingDigits(long word) {
+        return place(findNoDigit(word));
     }
 
     /// Keeps the first bytes of a word: none for a count up to 0, and all from 8 on.
