@@ -16,8 +16,8 @@ import dev.hypha.spi.internal.Durations;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +34,7 @@ final class MemberRoutes implements Routes {
     private final String ledger;
     private final MemberLink link;
     private final AtomicLong outcomesSeen = new AtomicLong();
-    private final Set<CompletableFuture<?>> proposing = ConcurrentHashMap.newKeySet();
+    private final Map<Long, CompletableFuture<?>> proposing = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     MemberRoutes(String ledger, MemberLink link) {
@@ -42,7 +42,7 @@ final class MemberRoutes implements Routes {
         this.link = link;
     }
 
-    static Question act(Action action) {
+    static Question.Act act(Action action) {
         return new Question.Act(IDS.incrementAndGet(), Optional.empty(), action);
     }
 
@@ -108,9 +108,10 @@ final class MemberRoutes implements Routes {
     /// A caller that gives up does not stop its command, so that [#afterEarlierProposals] can wait for it.
     @Override
     public CompletableFuture<Reply> propose(Command command, boolean votes, Duration timeout) {
-        CompletableFuture<Reply> reply = inBackground(act(new Action.Operate(command)), timeout);
-        proposing.add(reply);
-        return reply.whenComplete((_, _) -> proposing.remove(reply));
+        Question.Act act = act(new Action.Operate(command));
+        CompletableFuture<Reply> reply = inBackground(act, timeout);
+        proposing.put(act.id(), reply);
+        return reply.whenComplete((_, _) -> proposing.remove(act.id()));
     }
 
     @Override
@@ -126,7 +127,7 @@ final class MemberRoutes implements Routes {
 
     @Override
     public CompletableFuture<?> afterEarlierProposals() {
-        return Exchange.all(List.copyOf(proposing));
+        return Exchange.all(List.copyOf(proposing.values()));
     }
 
     @Override
