@@ -3,19 +3,33 @@ package dev.hypha.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.source.doctree.DocCommentTree;
+import com.sun.source.doctree.ReferenceTree;
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.PackageTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.DocTreePath;
+import com.sun.source.util.DocTreePathScanner;
+import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
 import dev.hypha.testkit.internal.SourceFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
-import javax.tools.Diagnostic;
-import javax.tools.DiagnosticCollector;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -26,28 +40,86 @@ import org.junit.jupiter.api.io.TempDir;
 /// javac finds its reader of Markdown through the context class loader, which in Maven's JVM lacks it. A separate javac
 /// for each module would take minutes.
 class DocLinksTest {
-    private static final String DOCLINT = "compiler.err.proc.messager";
-
+    /// Only declarations are read. Checking the bodies of methods, as doclint needs, would take many times as long.
     private static List<String> brokenLinks(List<Path> sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
-        // Optional libraries of other modules are missing here, so it goes on after errors and reports only these.
-        List<String> options = List.of(
-                "-proc:none",
-                "-Xdoclint:reference/protected",
-                "-Xmaxerrs",
-                "100000",
-                "--should-stop=ifError=ATTR",
-                "--should-stop=ifNoError=ATTR");
+        // Optional libraries of other modules are missing here, so errors are ignored.
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            var unusedClasses = ((JavacTask) compiler.getTask(
-                            null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources)))
-                    .analyze();
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, _ -> {}, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            Declarations declarations = new Declarations(DocTrees.instance(task));
+            Iterable<? extends CompilationUnitTree> units = task.parse();
+            var _ = task.getElements().getTypeElement("java.lang.Object"); // lets javac enter the declarations
+            units.forEach(unit -> declarations.scan(unit, null));
+            return declarations.broken;
         }
-        return found.getDiagnostics().stream()
-                .filter(each -> each.getCode().equals(DOCLINT))
-                .map(Diagnostic::toString)
-                .toList();
+    }
+
+    /// Visits what users see.
+    private static final class Declarations extends TreePathScanner<Void, Void> {
+        final List<String> broken = new ArrayList<>();
+        private final DocTrees trees;
+
+        Declarations(DocTrees trees) {
+            this.trees = trees;
+        }
+
+        @Override
+        public Void visitPackage(PackageTree tree, Void unused) {
+            checkLinks();
+            return null;
+        }
+
+        @Override
+        public Void visitClass(ClassTree tree, Void unused) {
+            return checkIfVisible() ? scan(tree.getMembers(), null) : null;
+        }
+
+        @Override
+        public Void visitMethod(MethodTree tree, Void unused) {
+            checkIfVisible();
+            return null;
+        }
+
+        @Override
+        public Void visitVariable(VariableTree tree, Void unused) {
+            checkIfVisible();
+            return null;
+        }
+
+        @Override
+        public Void visitBlock(BlockTree tree, Void unused) {
+            return null;
+        }
+
+        private boolean checkIfVisible() {
+            Element element = trees.getElement(getCurrentPath());
+            boolean visible = element != null
+                    && !Collections.disjoint(element.getModifiers(), Set.of(Modifier.PUBLIC, Modifier.PROTECTED));
+            if (visible) {
+                checkLinks();
+            }
+            return visible;
+        }
+
+        private void checkLinks() {
+            TreePath declaration = getCurrentPath();
+            DocCommentTree comment = trees.getDocCommentTree(declaration);
+            if (comment != null) {
+                new DocTreePathScanner<Void, Void>() {
+                    @Override
+                    public Void visitReference(ReferenceTree link, Void unused) {
+                        if (trees.getElement(getCurrentPath()) == null) {
+                            broken.add(declaration
+                                            .getCompilationUnit()
+                                            .getSourceFile()
+                                            .getName() + ": " + link);
+                        }
+                        return null;
+                    }
+                }.scan(new DocTreePath(declaration, comment), null);
+            }
+        }
     }
 
     @Test

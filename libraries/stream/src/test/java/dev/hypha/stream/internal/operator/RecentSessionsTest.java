@@ -14,13 +14,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RecentSessionsTest {
     private static final long GAP = 10;
+    private static final long STORED_KEY = 7;
 
     private final List<String> stored = new ArrayList<>();
     private long counted;
-    private final RecentSessions recent = new RecentSessions(LongCells.count(), (key, start, end, accumulator) -> {
-        long count = new ByteReader(accumulator).number();
-        counted += count;
-        stored.add(new ByteReader(key).number() + ": " + start + " to " + end + ", " + count);
+    private final RecentSessions recent = new RecentSessions(LongCells.count(), new RecentSessions.Store() {
+        @Override
+        public void add(byte[] key, long start, long end, byte[] accumulator) {
+            long count = new ByteReader(accumulator).number();
+            counted += count;
+            stored.add(new ByteReader(key).number() + ": " + start + " to " + end + ", " + count);
+        }
+
+        @Override
+        public boolean overlaps(byte[] key, long start, long end) {
+            return new ByteReader(key).number() == STORED_KEY;
+        }
     });
 
     private static byte[] bytes(long number) {
@@ -36,18 +45,43 @@ class RecentSessionsTest {
     }
 
     @Test
-    void aSessionIsStoredOnceWhenItEnds() {
+    void aSessionEndsWithoutBeingStored() {
         add(1, 5);
         add(1, 0);
         add(1, 15);
         add(2, 9);
-        recent.storeEndingBy(14);
+        recent.endBy(14);
+        assertTrue(recent.firstEnded().isEmpty());
+        recent.endBy(15);
+        assertEquals(15, recent.nextDue());
+        assertEquals(2L, recent.takeResult());
         assertEquals(List.of(), stored);
-        recent.storeEndingBy(15);
-        assertEquals(List.of("1: 0 to 15, 2"), stored);
+
         assertEquals(19, recent.nextDue());
         assertFalse(recent.storeBeginningBefore(bytes(1), 15));
         assertTrue(recent.storeBeginningBefore(bytes(1), 16));
+    }
+
+    @Test
+    void anEventJoinsTwoSessions() {
+        add(1, 16);
+        add(1, 0);
+        add(1, 8);
+        recent.storeAll();
+        assertEquals(List.of("1: 0 to 26, 3"), stored);
+    }
+
+    @Test
+    void onlyASessionThatMeetsAStoredOneIsStored() {
+        add(1, 0);
+        add(STORED_KEY, 0);
+        recent.endBy(10);
+        assertEquals(List.of("7: 0 to 10, 1"), stored);
+        add(STORED_KEY, 20);
+        recent.settle();
+        assertEquals(2, stored.size());
+        recent.storeAll();
+        assertEquals("1: 0 to 10, 1", stored.getLast()); // a checkpoint needs those that wait for room
     }
 
     @ParameterizedTest
