@@ -2,8 +2,6 @@ package dev.hypha.ledger;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.coordination.Condition;
-import dev.hypha.coordination.Coordination;
-import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.Registers;
@@ -26,11 +24,12 @@ import java.util.OptionalLong;
 /// Receipt receipt = ledger.receipt("releases", "v7");
 /// ```
 ///
-/// Registers and locks are those of [Coordination], and linearizable. An answer comes once more than two thirds of
-/// the weight have signed the state behind it. Each call takes effect at most once.
+/// Registers and locks are those of [dev.hypha.coordination.Coordination], and linearizable. An answer comes once more
+/// than two thirds of the weight have signed the state behind it. Each call takes effect at most once.
 ///
 /// Methods block and honour interruption. They throw a [LedgerException] if the ledger refuses, and a
-/// [CoordinationException] for a conflict or at their timeout of a minute. Thread safe; ends with its runtime.
+/// [dev.hypha.coordination.CoordinationException] for a conflict or at their timeout of a minute. Thread safe; ends
+/// with its runtime.
 public interface Ledger {
     /// Returns a ledger whose member is a node of the runtime's cluster. The member need not run yet.
     ///
@@ -73,7 +72,7 @@ public interface Ledger {
     ///
     /// @param <V> the type of the values
     /// @param space the name of the space
-    /// @param type as for [Coordination#registers(String, Class)]
+    /// @param type as for [dev.hypha.coordination.Coordination#registers(String, Class)]
     /// @return the registers
     <V> Registers<V> registers(String space, Class<V> type);
 
@@ -91,22 +90,23 @@ public interface Ledger {
     /// @return the revision of the last write
     long commit(List<Write> writes) throws InterruptedException;
 
-    /// Makes writes at most once for an id, like [Coordination#commit(WriteId, List)]. Each member has its own ids.
+    /// Makes writes at most once for an id, like [dev.hypha.coordination.Coordination#commit(WriteId, List)]. Each
+    /// member has its own ids.
     ///
     /// @param id at most an hour old
     /// @param writes of one space
     /// @return the revision of the last write
     long commit(WriteId id, List<Write> writes) throws InterruptedException;
 
-    /// Decides whether a write with an id has taken effect, like [Coordination#outcome].
+    /// Decides whether a write with an id has taken effect, like [dev.hypha.coordination.Coordination#outcome].
     ///
     /// @param space the space of the write
     /// @param id at most an hour old
     /// @return its revision; empty if it has not taken effect and never will
     OptionalLong outcome(String space, WriteId id) throws InterruptedException;
 
-    /// Takes a lock, like [Coordination#lock]. No other member can release it. It expires when more than a third of
-    /// the weight has seen its TTL pass.
+    /// Takes a lock, like [dev.hypha.coordination.Coordination#lock]. No other member can release it. It expires when
+    /// more than a third of the weight has seen its TTL pass.
     ///
     /// @param name a space, optionally followed by a slash and any text
     /// @param ttl up to a day; a hold outlasts a change of the roster only if this is longer than the pause
