@@ -47,7 +47,7 @@ class LedgerScreenTest {
     }
 
     @BeforeEach
-    void propose() {
+    void propose() throws InterruptedException {
         all.serve("acme", node);
         Ledger globex = all.member("globex");
         globex.propose(
