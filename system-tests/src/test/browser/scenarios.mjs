@@ -222,7 +222,7 @@ const scenarios = {
     await press("Menu");
     await page.getByRole("navigation").waitFor();
     assert.deepEqual(await screensOf("Work"), ["Tasks", "Jobs", "Plans", "Durable calls"]);
-    assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Code and values", "SQL", "Dev cluster", "Alerts", "Coordination"]);
+    assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Code and values", "Ledgers", "SQL", "Dev cluster", "Alerts", "Coordination"]);
     assert.equal(await page.getByRole("group", { name: "Data" }).count(), 0, "an empty group is not shown");
     await inspect(page, "menu");
     await press("Menu");

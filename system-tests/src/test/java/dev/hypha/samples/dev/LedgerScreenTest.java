@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
+import dev.hypha.console.Tokens;
 import dev.hypha.coordination.Condition;
 import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.SpaceRules;
 import dev.hypha.ledger.host.MemoryLedger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class LedgerScreenTest {
     private static final Path SCRIPTS = Path.of("src", "test", "browser");
+    private static final String TOKEN = Tokens.random();
 
     @AutoClose
     private final MemoryLedger all = MemoryLedger.found(
@@ -42,8 +45,13 @@ class LedgerScreenTest {
 
     private Console console() {
         return Console.builder(node)
+                .token("ada", TOKEN)
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .start();
+    }
+
+    private static URI addressOf(Console console) {
+        return console.address().resolve("#token=" + TOKEN);
     }
 
     @BeforeEach
@@ -57,7 +65,7 @@ class LedgerScreenTest {
     @Test
     void routeListsMembersAndOpenProposals() throws Exception {
         try (Console console = console()) {
-            JsonNode ledger = new Curl(console.address())
+            JsonNode ledger = new Curl(addressOf(console))
                     .await("/ledgers", it -> it.at("/ledgers/0/proposals").size() == 1)
                     .at("/ledgers/0");
             assertEquals(List.of("1", "1", "1", "1"), ledger.findValuesAsText("weight"));
@@ -76,7 +84,7 @@ class LedgerScreenTest {
             script.environment()
                     .putAll(Map.of(
                             "CONSOLE",
-                            console.address().toString(),
+                            addressOf(console).toString(),
                             "CHROMIUM",
                             chromium.orElseThrow().toString()));
             System.out.print(DevProcess.output(script));

@@ -53,7 +53,7 @@ public final class MemberProcess implements AutoCloseable {
     /// @return says how to install one
     public static LedgerException noEngine() {
         return new LedgerException("HYP-LEDGER-010 a member needs an engine, which is an add-on; unpack the archive"
-                + " hypha-ledger-hiero into Hypha's folder, or name its jars with --engine");
+                + " hypha-ledger-hiero where you have unpacked Hypha, or name its jars with --engine");
     }
 
     /// Starts a member, without waiting for it.
