@@ -25,7 +25,9 @@ import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
 import dev.hypha.testkit.coordination.RegisterLoad;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -86,23 +88,45 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
 
     @Test
     void pausedHolderIsFenced() throws Exception {
-        Registers<Long> counts = client.registers("paused", Long.class);
-        nodes.start("client-paused");
-        int rounds = size(2, 100);
+        // Each holder has a lock of its own, so that ten pauses of 15 s pass at once.
+        List<String> holders = IntStream.range(0, size(1, 10))
+                .mapToObj(i -> "client-paused-" + i)
+                .toList();
+        for (String holder : holders) {
+            nodes.start(holder);
+        }
+        int rounds = size(2, 10);
         for (int round = 0; round < rounds; round++) {
-            long token = Long.parseLong(nodes.ask("client-paused", "lock paused " + size(1, 5)));
-            nodes.pause("client-paused");
+            Map<String, Long> tokens = new HashMap<>();
+            for (String holder : holders) {
+                tokens.put(holder, Long.parseLong(nodes.ask(holder, "lock " + holder + " " + size(1, 5))));
+                nodes.pause(holder);
+            }
             Thread.sleep(size(0, 15_000));
-            try (Hold hold = client.lock("paused", MINUTE, MINUTE)) {
-                assertTrue(hold.token() > token);
-                counts.put("count", counts.get("count").map(Versioned::value).orElse(0L) + 10, hold.condition());
-                nodes.resume("client-paused");
-                assertEquals("false", nodes.ask("client-paused", "valid"));
-                assertEquals("NOT_HELD", nodes.ask("client-paused", "write"));
+            for (String holder : holders) {
+                takeOverFrom(holder, tokens.get(holder));
             }
         }
-        assertEquals(10L * rounds, counts.get("count").orElseThrow().value());
-        nodes.kill("client-paused");
+        for (String holder : holders) {
+            assertEquals(
+                    10L * rounds,
+                    client.registers(holder, Long.class)
+                            .get("count")
+                            .orElseThrow()
+                            .value());
+            nodes.kill(holder);
+        }
+    }
+
+    private void takeOverFrom(String paused, long token) throws Exception {
+        Registers<Long> counts = client.registers(paused, Long.class);
+        try (Hold hold = client.lock(paused, MINUTE, MINUTE)) {
+            assertTrue(hold.token() > token);
+            counts.put("count", counts.get("count").map(Versioned::value).orElse(0L) + 10, hold.condition());
+            nodes.resume(paused);
+            assertEquals("false", nodes.ask(paused, "valid"));
+            assertEquals("NOT_HELD", nodes.ask(paused, "write"));
+        }
     }
 
     @Test
