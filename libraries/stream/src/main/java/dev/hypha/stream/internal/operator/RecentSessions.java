@@ -35,7 +35,7 @@ final class RecentSessions {
     /// A session that overlaps no other recent one.
     static final class Recent {
         final byte[] key;
-        private final int slot;
+        private int slot;
         long start;
         long end;
 
@@ -74,7 +74,7 @@ final class RecentSessions {
     /// @param mail has its accumulator next, as a block
     void add(byte[] key, long start, long end, ByteReader mail) {
         if (slots == SESSIONS_MAX || bytes >= BYTES_MAX) {
-            storeAll();
+            makeRoom();
         }
         List<Recent> sessions = byKey.computeIfAbsent(new KeyBytes(key), _ -> new ArrayList<>(2));
         Recent session = joined(sessions, key, start, end);
@@ -82,6 +82,32 @@ final class RecentSessions {
         isSettled = false;
         bytes += mail.length();
         cells.merge(session.slot, mail);
+    }
+
+    /// Frees the slots of sessions that have ended or were merged. If that frees little, it stores all sessions.
+    private void makeRoom() {
+        List<Recent> live = new ArrayList<>(ended);
+        byKey.values().forEach(live::addAll);
+        ByteWriter accumulators = new ByteWriter();
+        long keyBytes = 0;
+        for (Recent session : live) {
+            cells.write(session.slot, scratch);
+            accumulators.drain(scratch);
+            keyBytes += session.key.length;
+        }
+        byte[] kept = accumulators.take();
+        if (live.size() > SESSIONS_MAX / 4 * 3 || keyBytes + kept.length > BYTES_MAX / 4 * 3) {
+            storeAll();
+            return;
+        }
+        cells.clear();
+        cells.grow(live.size());
+        slots = 0;
+        bytes = keyBytes + kept.length;
+        for (ByteReader in = new ByteReader(kept); slots < live.size(); slots++) {
+            live.get(slots).slot = slots;
+            cells.merge(slots, new ByteReader(in.block()));
+        }
     }
 
     /// The session that covers a span, after it has taken in all others that the span overlaps.

@@ -37,6 +37,9 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
     /// RocksDB would pass them all.
     private final SequencedMap<KeyBytes, Span> latest = new LinkedHashMap<>();
 
+    /// Whether results are left for the next round, which then has no mail although the job is not at rest.
+    private boolean isFiring;
+
     SessionOperator(StepContext context, Aggregation aggregation, long gap) {
         super(context);
         this.aggregation = aggregation;
@@ -65,7 +68,7 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
 
     @Override
     public void receive(List<ByteReader> mail) {
-        if (mail.stream().noneMatch(ByteReader::hasMore)) {
+        if (!isFiring && mail.stream().noneMatch(ByteReader::hasMore)) {
             recent.settle(); // so that a job at rest knows exactly when its next result is due
         }
         for (ByteReader in : mail) {
@@ -172,6 +175,11 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
 
     @Override
     public boolean fire() {
+        isFiring = !closeDue();
+        return !isFiring;
+    }
+
+    private boolean closeDue() {
         recent.endBy(eventTime());
         for (var first = recent.firstEnded(); first.isPresent(); first = recent.firstEnded()) {
             RecentSessions.Recent session = first.get();

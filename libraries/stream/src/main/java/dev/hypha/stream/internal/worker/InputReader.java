@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads a worker's share of one input, and follows the event time of each partition.
 final class InputReader implements Emitter<Object>, Closeable {
     /// How many rounds of reading a partition may be ahead of event time. This bounds the number of open windows
-    /// while a backlog is read.
-    private static final int ROUNDS_AHEAD = 8;
+    /// while a backlog is read. A session is in pieces until the slowest partition has filled its gaps, so with 8
+    /// rounds sessions took three times as long.
+    private static final int ROUNDS_AHEAD = 2;
 
     private final class PartitionState {
         final Deque<Long> ahead = new ArrayDeque<>();

@@ -84,6 +84,26 @@ class RecentSessionsTest {
         assertEquals("1: 0 to 10, 1", stored.getLast()); // a checkpoint needs those that wait for room
     }
 
+    @Test
+    void sessionsThatHaveEndedLeaveRoomForOthers() {
+        int steps = 200_000;
+        for (int time = 0; time < steps; time++) {
+            add(1, time);
+            add(100 + time, time);
+            add(100 + time, time);
+            if (time % 1000 == 0) {
+                recent.endBy(time);
+                // Some wait for room in the next step, also while slots are freed.
+                while (recent.firstEnded().isPresent() && recent.nextDue() < time - 100) {
+                    assertEquals(2L, recent.takeResult());
+                }
+            }
+        }
+        assertEquals(List.of(), stored);
+        assertTrue(recent.storeBeginningBefore(bytes(1), 1));
+        assertEquals(List.of("1: 0 to " + (steps - 1 + GAP) + ", " + steps), stored);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 200_000})
     void theHeapHoldsABoundedNumberAndLosesNoEvent(int keys) {
