@@ -32,6 +32,18 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for Hypha: Maven on an older JDK starts a compiler for each module, which takes several times as long.
+if [ -z "${JAVA_HOME-}" ]; then
+  set +f
+  for home in /usr/lib/jvm/*; do
+    if [ -x "$home/bin/javac" ] && grep -Eqs '^JAVA_VERSION="25[."]' "$home/release"; then
+      export JAVA_HOME="$home"
+      break
+    fi
+  done
+  set -f
+fi
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in
