@@ -101,48 +101,14 @@ class SpringTrialTest {
     }
 
     @Test
-    void springTestStartsThreeNodesQuickly() throws Exception {
-        double withNodes = secondsToStartTheTestOf(shop());
-        double alone = secondsToStartTheTestOf(shopWithoutHypha());
-        // On a slow machine Spring alone needs the 3 s. There the nodes may take as long again.
-        double limit = Math.max(3, 2 * alone);
-        String result = "seconds until a test has three nodes: " + withNodes + " (limit " + limit + "; Spring alone "
-                + alone + ")";
-        System.out.println("trial: " + result);
-        assertTrue(withNodes <= limit, result);
-    }
-
-    private static OutsideProject shopWithoutHypha() throws IOException {
-        OutsideProject shop = shop();
-        Path sources = shop.folder().resolve("src");
-        Files.delete(sources.resolve("main/java/com/example/shop/ShopController.java"));
-        Files.delete(sources.resolve("main/java/com/example/shop/Prices.java"));
-        Files.delete(sources.resolve("main/resources/application.yaml"));
-        Files.writeString(sources.resolve("test/java/com/example/shop/ShopTest.java"), """
-                package com.example.shop;
-
-                @org.springframework.boot.test.context.SpringBootTest
-                class ShopTest {
-                    @org.junit.jupiter.api.Test
-                    void starts() {}
-                }
-                """);
-        shop.editPom(PROCESSORS, "");
-        for (String artifact : List.of("spring-boot-starter", "testkit-cluster")) {
-            shop.editPom(
-                    "<dependency>\\s*<groupId>dev.hypha</groupId>\\s*<artifactId>" + artifact + "<.*?</dependency>",
-                    "");
-        }
-        return shop;
-    }
-
-    private static double secondsToStartTheTestOf(OutsideProject shop) throws Exception {
-        String output = shop.maven("test");
+    void springTestStartsThreeNodesWithinThreeSeconds() throws Exception {
+        String output = shop().maven("test");
         Apps.assertHas(output, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         Matcher started =
                 Pattern.compile("Started ShopTest in ([\\d.]+) seconds").matcher(output);
         assertTrue(started.find(), output);
-        return Double.parseDouble(started.group(1));
+        System.out.println(started.group() + " (limit 3)");
+        assertTrue(Double.parseDouble(started.group(1)) <= 3, started.group());
     }
 
     @Test
