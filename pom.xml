@@ -98,6 +98,8 @@
     <argLine>--enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
     <!-- Tests with this tag belong to ./hypha trial; -DexcludedGroups=none runs them too. -->
     <excludedGroups>long</excludedGroups>
+    <!-- ./hypha trial keeps its reports where a build does not overwrite them. -->
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
@@ -501,6 +503,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${argLine} @{test.agent}</argLine>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <!-- For the JVMs that tests start: see SharedClasses in testkit. -->
             <systemPropertyVariables>
               <hypha.test.archives>${project.build.directory}/class-archives</hypha.test.archives>

@@ -1,44 +1,82 @@
 #!/usr/bin/env bash
-# What `./hypha trial` does: runs the scenarios whose names begin with $2, or all, with the seed $1, and at full length
-# if $3 is true. A failed scenario does not stop the others, and the last lines say how each has ended.
+# What `./hypha trial` does. A trial has one run, or more with --resume, and each keeps its reports in target/trial/N.
 set -euo pipefail
+shopt -s nullglob
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-reports() { find . -path '*/target/surefire-reports/TEST-*.xml' "$@"; }
+readonly KEPT="$PWD/target/trial"
 
-reports -delete
+die() { printf 'hypha: %s\n' "$*" >&2; exit 1; }
+
+tagged_classes() { grep -rlE --include='*Test.java' '@Tag\("(trial|long)"\)' "$@"; }
+
+# Prints Surefire's patterns for the folder of a module, or for the beginning of the name of a scenario.
+patterns_of() {
+    if [[ "$1" == */* ]]; then
+        [[ -d "$1/src/test/java" ]] && tagged_classes "$1/src/test/java" | sed 's|.*/src/test/java/||; s|\.java$|*|'
+    else
+        [[ -n "$(tagged_classes {*,*/*}/src/test | xargs grep -lF "void $1")" ]] && echo "*Test#$1*"
+    fi
+}
+
+# Reads the reports of all runs, the oldest first. The arguments are variables of trial.awk.
+outcomes() {
+    local each reports=(/dev/null)
+    for ((each = 1; each <= run; each++)); do
+        reports+=("$KEPT/$each"/TEST-*.xml)
+    done
+    awk -f system-tests/trial.awk "$@" "${reports[@]}"
+}
+
+# Of all that Surefire says, only the start of a class shows progress.
+show_progress() {
+    local line
+    while IFS= read -r line; do
+        case "$line" in
+            '[INFO] Running '*) echo "trial: minute $((SECONDS / 60)): ${line##*.}" ;;
+            '[INFO]'*) ;;
+            *) printf '%s\n' "$line" ;;
+        esac
+    done
+}
+
+seed='' form='' resume=false names='' patterns=''
+while (($# > 0)); do
+    case "$1" in
+        --short) form=short ;;
+        --resume) resume=true ;;
+        --seed)
+            [[ "${2:-}" =~ ^[0-9]+$ ]] || die "--seed needs a number, got: ${2:-}"
+            seed="$2"
+            shift ;;
+        -*) die "trial has no option $1; ./hypha trial --help lists them" ;;
+        *)
+            patterns+="$(patterns_of "$1" | tr '\n' ,)" || die "there is no scenario '$1'; ./hypha trial --help lists them"
+            names+="${names:+, }$1" ;;
+    esac
+    shift
+done
+
+if $resume; then
+    [[ -s "$KEPT/options" ]] || die "there is no trial to resume; begin one without --resume"
+    read -r kept_form kept_seed <"$KEPT/options"
+    [[ "${form:-$kept_form} ${seed:-$kept_seed}" == "$kept_form $kept_seed" ]] ||
+        die "the last trial ran the $kept_form forms with seed $kept_seed; resume it without --short and --seed"
+else
+    rm -rf "$KEPT"
+    mkdir -p "$KEPT"
+    echo "${form:-full} ${seed:-1}" >"$KEPT/options"
+fi
+read -r form seed <"$KEPT/options"
+runs=("$KEPT"/*/)
+run=$((${#runs[@]} + 1))
+mkdir "$KEPT/$run"
+
+echo "trial: running ${names:-all scenarios} with seed $seed$(! $resume || echo ', except what has passed')"
 status=0
 ./mvnw -B -q -T1 -Dquick verify -Dgroups='trial | long' -DexcludedGroups=none -Dtest.jit= \
-    -Dhypha.trial="$3" -Dhypha.test.seed="$1" -Dtest="*Test#$2*" \
-    -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || status=$?
-
-reports -exec cat {} + | awk -v build="$status" '
-    function attribute(name,    text) {
-        text = $0
-        sub(".* " name "=\"", "", text)
-        sub("\".*", "", text)
-        return text
-    }
-    function end_scenario() {
-        if (scenario == "") return
-        printf "trial: %-7s %5.0f s  %s%s\n", outcome, seconds, scenario, why
-        count[outcome]++
-    }
-    /^  <testcase / {
-        end_scenario()
-        scenario = attribute("name")
-        if (scenario == "") scenario = attribute("classname")
-        seconds = attribute("time")
-        outcome = "passed"
-        why = ""
-    }
-    /^    <(failure|error|skipped)[ \/>]/ {
-        outcome = /^    <skipped/ ? "skipped" : "FAILED"
-        if (/ message="/) why = ": " substr(attribute("message"), 1, 100)
-    }
-    END {
-        end_scenario()
-        printf "trial: %d passed, %d failed, %d skipped\n", count["passed"], count["FAILED"], count["skipped"]
-        if (build != 0) print "trial: the build has failed, so some scenarios have not run"
-        exit build != 0 || count["FAILED"] > 0 || count["passed"] == 0
-    }'
+    -Dhypha.trial="$([[ "$form" == full ]] && echo true || echo false)" -Dhypha.test.seed="$seed" \
+    -Dtest="${patterns:-*Test,}$(outcomes mode=exclusions)" -Dtest.reports="$KEPT/$run" \
+    -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info \
+    -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true | show_progress || status=$?
+outcomes mode=summary build="$status"
