@@ -188,7 +188,7 @@ final class FrameConnection implements Connection, FrameParser.Sink {
             liveness.stop();
             parser.close();
             if (reason == null) {
-                String why = cause == null ? "the peer is gone" : String.valueOf(cause.getMessage());
+                String why = cause == null ? "the peer is gone" : Causes.describe(cause);
                 reason = new CloseReason(CloseReason.Kind.BROKEN, why);
             }
             writes.closed(reason);

@@ -128,7 +128,7 @@ public final class NettyTransport implements Transport {
             throw new TransportException(
                     Code.CANNOT_BIND,
                     endpoint.toString(),
-                    "cannot listen: " + bound.cause().getMessage(),
+                    "cannot listen: " + Causes.describe(bound.cause()),
                     bound.cause());
         }
         Channel channel = bound.channel();
@@ -180,7 +180,7 @@ public final class NettyTransport implements Transport {
     }
 
     private static String why(Throwable cause) {
-        return cause instanceof FileNotFoundException ? "there is no such socket" : String.valueOf(cause.getMessage());
+        return cause instanceof FileNotFoundException ? "there is no such socket" : Causes.describe(cause);
     }
 
     private Connection await(FrameConnection connection, Channel channel, Endpoint endpoint)
@@ -249,7 +249,7 @@ public final class NettyTransport implements Transport {
     /// Returns the reason of a failure without the endpoint of this side, which is irrelevant for a message about
     /// the other side.
     private static String reason(Throwable failure) {
-        return failure instanceof TransportException known ? known.reason() : String.valueOf(failure.getMessage());
+        return failure instanceof TransportException known ? known.reason() : Causes.describe(failure);
     }
 
     private FrameConnection install(Channel channel, Endpoint endpoint, Setup setup) {

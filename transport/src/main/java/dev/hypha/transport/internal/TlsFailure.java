@@ -48,7 +48,7 @@ record TlsFailure(String text, Kind kind) {
     static TlsFailure explain(@Nullable Throwable thrown) {
         @Nullable Throwable each = thrown;
         Kind kind = thrown == null ? Kind.GONE : Kind.UNCLEAR;
-        String text = thrown == null ? "the connection closed" : String.valueOf(thrown.getMessage());
+        String text = thrown == null ? "the connection closed" : Causes.describe(thrown);
         for (int i = 0; i < CAUSES_MAX && each != null; i++) {
             if (each instanceof SecurityRefusal) {
                 return new TlsFailure(String.valueOf(each.getMessage()), Kind.REFUSED);

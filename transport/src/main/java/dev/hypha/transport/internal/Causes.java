@@ -1,0 +1,17 @@
+package dev.hypha.transport.internal;
+
+import java.nio.channels.ClosedChannelException;
+import org.jspecify.annotations.Nullable;
+
+/// Describes the exceptions of sockets, some of which have no message.
+final class Causes {
+    private Causes() {}
+
+    static String describe(Throwable cause) {
+        @Nullable String message = cause.getMessage();
+        if (message != null) {
+            return message;
+        }
+        return cause instanceof ClosedChannelException ? "the socket was closed" : cause.toString();
+    }
+}
