@@ -163,12 +163,28 @@ final class RatisEngine implements ConsensusEngine {
                         context.security().checkConnect(host);
                         MemberAddresses.put(member, new InetSocketAddress(host, endpoint.port()));
                         unusable.remove(member);
+                        reconnectForElection(member);
                     } catch (UnknownHostException | RuntimeException e) {
                         if (unusable.add(member)) {
                             LOG.warn("member {} cannot be reached at '{}': {}", member, address, e.toString());
                         }
                     }
                 });
+    }
+
+    /// A member is located each time that its node answers, so this costs nothing while it is down.
+    private void reconnectForElection(String member) {
+        try {
+            if (!member.equals(context.member())
+                    && groups.values().stream()
+                            .map(RatisGroup::state)
+                            .anyMatch(state -> state.leadership().leader().isEmpty()
+                                    && state.members().contains(member))) {
+                ConnectBackoff.reset(server, member);
+            }
+        } catch (IOException | RuntimeException e) { // a group is starting or closing
+            LOG.debug("member {} is not connected at once", member, e);
+        }
     }
 
     @Override

@@ -159,13 +159,19 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
         Registers<Long> hurried = client.within(Duration.ofMillis(500)).registers("quorum", Long.class);
         client.registers("quorum", Long.class).get("key"); // Ratis itself would now answer reads without asking
         nodes.kill(followers.get(0), followers.get(1));
-        Future<Double> cpu = Trial.inBackground(nodes::cpuPercent);
+        Future<Double> cpu = Trial.inBackground(() -> {
+            // Pauses between attempts to connect grow meanwhile, and the JVM compiles the code of this state.
+            Thread.sleep(size(0, 75_000));
+            return nodes.cpuPercent();
+        });
+        long longest = 0;
         do {
             for (Callable<?> call : List.<Callable<?>>of(() -> hurried.get("key"), () -> hurried.put("key", 1L))) {
+                long begun = System.nanoTime();
                 assertEquals(
                         CoordinationException.Kind.UNAVAILABLE,
-                        Trial.within(1, "a call fails", () -> assertThrows(CoordinationException.class, call::call))
-                                .kind());
+                        assertThrows(CoordinationException.class, call::call).kind());
+                longest = Math.max(longest, System.nanoTime() - begun);
             }
         } while (!cpu.isDone());
         lost.await();
@@ -179,6 +185,7 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
                 .toString()
                 .contains("node " + followers.get(1) + " could not compute"));
         nodes.start(followers.get(1));
+        Trial.limit("seconds until the slowest call fails", longest / 1e9, 1);
         Trial.limit("percent of a core without a quorum", cpu.get(), 5);
     }
 

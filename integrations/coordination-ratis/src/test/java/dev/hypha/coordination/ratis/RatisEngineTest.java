@@ -1,5 +1,6 @@
 package dev.hypha.coordination.ratis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -71,6 +72,22 @@ class RatisEngineTest {
                             .get("key")
                             .orElseThrow()
                             .value());
+        }
+    }
+
+    @Test
+    void candidatesKeepConnectingToMembersWhoseNodesAnswer() throws Exception {
+        try (JvmCluster cluster = new JvmCluster(folder, new ClusterSetup.None());
+                ServerSocket broken = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            for (String name : List.of("a", "b")) {
+                cluster.start(name, "expect", "2", "advertise", "127.0.0.1:" + broken.getLocalPort());
+            }
+            // With the growing pauses of gRPC, so many attempts would take ten minutes.
+            broken.setSoTimeout(30_000);
+            for (int attempt = 0; attempt < 30; attempt++) {
+                assertDoesNotThrow(broken::accept, "after " + attempt + " attempts")
+                        .close();
+            }
         }
     }
 
