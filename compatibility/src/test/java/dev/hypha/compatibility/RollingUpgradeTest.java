@@ -1,6 +1,7 @@
 package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
@@ -49,8 +50,13 @@ class RollingUpgradeTest {
                     nodes.removeFirst().terminateAndWait();
                 }
                 Files.createFile(folder.resolve("stop"));
-                former.await("calls were right");
-                current.await("calls were right");
+                // A node of the first release does not say that a call came too late to start (GOAWAY's SETTLED),
+                // so those of the 20 open calls of a client that cross its last moment must count as lost.
+                String allowed = state.isFirst() ? "(released-\\d(, )?){0," + 20 * NODES + "}" : "";
+                for (ChildJvm client : List.of(former, current)) {
+                    String lostOn = client.awaitGroup("calls were right; lost on \\[(.*)]");
+                    assertTrue(lostOn.matches(allowed), "calls were lost on " + lostOn);
+                }
             }
             assertEquals(NODES, nodes.size());
         } finally {
