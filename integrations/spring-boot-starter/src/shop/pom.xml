@@ -18,7 +18,8 @@
   <properties>
     <java.version>25</java.version>
     <hypha.version>0.1.0-SNAPSHOT</hypha.version>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <!-- Short tests end before the optimizing compiler pays off. -->
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1</argLine>
   </properties>
 
   <dependencyManagement>

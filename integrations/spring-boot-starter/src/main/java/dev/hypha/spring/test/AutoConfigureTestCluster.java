@@ -9,6 +9,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.PropertyMapping;
 import org.springframework.context.annotation.Import;
+import org.springframework.test.context.ContextCustomizerFactories;
 
 /// Makes the application of a `@SpringBootTest` the client of a cluster in the test's JVM. It needs `testkit-cluster`.
 ///
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Import;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Import({TestClusterBeans.class, TestDurableBeans.class})
+@ContextCustomizerFactories(ClusterPreloader.class)
 @ExtendWith(ClusterRepair.class)
 @PropertyMapping("hypha.test")
 public @interface AutoConfigureTestCluster {
