@@ -120,17 +120,20 @@ END
 
 usage_trial() {
     cat <<'END'
-Usage: ./hypha trial [--short] [--seed N] [SCENARIO]
+Usage: ./hypha trial [--short] [--seed N] [--resume] [SCENARIO | MODULE/]...
 
 Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
-if one fails. It also runs the tests that are too long for the build. All together take about two hours, on a machine that
-does nothing else.
+if one fails. It also runs the tests that are too long for the build. All together take about three hours, on two cores that
+do nothing else.
 
-  --short         runs the short forms, and judges no times 
+  --short         runs the short forms, and judges no times
   --seed N        decides the random faults and operations (default 1)
+  --resume        continues the last trial with what has not passed, and lists the outcomes of all its runs
+
+A folder such as cli/ or libraries/stream runs all of that module. A scenario is the beginning of a test's name:
 
   linearizable    five minutes of reads and writes under SIGSTOP and SIGKILL, by ReadIndex and by lease
-  pausedHolder    100 holders are paused beyond their TTL (25 minutes)
+  pausedHolder    100 holders are paused beyond their TTL
   killedHolder, heldLock, noQuorum, increments, stoppedSubscriber
                   further faults of processes
   pods            what Kubernetes does to the pods of deploy/kubernetes (needs kubectl, dnsmasq and openssl)
@@ -144,6 +147,7 @@ does nothing else.
   shared          shared values of 50 MB, 20,000 shares, and a file of 1 GB on workers with a heap of 256 MB
   metaspace, greedyModules, mutatedModules
                   200 deployments of a unit; WebAssembly modules that take all they can, or are damaged
+  randomQueries   10,000 queries over three nodes, against one DuckDB
   durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
                   streams

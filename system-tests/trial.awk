@@ -1,4 +1,5 @@
-# Reads Surefire's reports of the runs of a trial, the oldest first. A scenario is a method with all its invocations.
+# Reads Surefire's reports of the runs of a trial, the oldest first. A scenario is a method with all its invocations,
+# or all nested tests of a class, because other classes may inherit these under the same names.
 #   mode=summary     prints how each scenario has last ended, and exits with 1 if one has failed or `build` is not 0
 #   mode=exclusions  prints the patterns that make Surefire leave out those that have passed
 
@@ -9,23 +10,43 @@ function attribute(name,    text) {
     return text
 }
 
+function unescaped(text) {
+    gsub(/&lt;/, "<", text)
+    gsub(/&gt;/, ">", text)
+    gsub(/&quot;/, "\"", text)
+    gsub(/&apos;/, "'", text)
+    gsub(/&#[0-9]+;/, " ", text)
+    gsub(/&amp;/, "\\&", text)
+    return text
+}
+
 function begin_attempt(key) {
     if (!(key in report)) order[++scenarios] = key
     if (outcome[key] == "FAILED") failed_before[key]++
     report[key] = FILENAME
     outcome[key] = "passed"
-    seconds[key] = 0
+    seconds[key] = cases[key] = skips[key] = 0
     why[key] = ""
 }
 
-function print_exclusions(    i, part, methods, class) {
+function end_as(result) {
+    outcome[scenario] = result
+    why[scenario] = / message="/ ? ": " substr(unescaped(attribute("message")), 1, 100) : ""
+}
+
+function print_exclusions(    i, part, methods, open, class) {
     for (i = 1; i <= scenarios; i++) {
         split(order[i], part, "#")
         if (outcome[order[i]] == "passed" && part[2] != "" && outcome[part[1] "#"] != "FAILED") {
             methods[part[1]] = methods[part[1]] "+" part[2]
+        } else if (outcome[order[i]] != "passed") {
+            open[part[1]]
         }
     }
-    for (class in methods) printf "!%s#%s,", class, substr(methods[class], 2)
+    for (class in methods) {
+        if (methods[class] == "+(nested)" && !(class in open)) printf "!%s*,", class
+        else if (methods[class] !~ /nested\)/) printf "!%s#%s,", class, substr(methods[class], 2)
+    }
 }
 
 function print_summary(    i, key, name, count, repeated) {
@@ -47,20 +68,25 @@ function print_summary(    i, key, name, count, repeated) {
     exit build != 0 || count["FAILED"] > 0 || count["passed"] == 0
 }
 
-/^  <testcase / {
+/^<testsuite / {
     # What fails before or after all methods has no name. It counts until the class runs again.
-    whole_class = attribute("classname") "#"
-    if (whole_class in report && report[whole_class] != FILENAME) begin_attempt(whole_class)
-    scenario = whole_class attribute("name")
-    sub(/[([].*/, "", scenario)
-    if (!(scenario in report) || report[scenario] != FILENAME) begin_attempt(scenario)
-    seconds[scenario] += attribute("time")
+    suite = attribute("name")
+    if ((suite "#") in report) begin_attempt(suite "#")
 }
 
-/^    <(failure|error|skipped)[ \/>]/ && outcome[scenario] != "FAILED" {
-    outcome[scenario] = /^    <skipped/ ? "skipped" : "FAILED"
-    why[scenario] = / message="/ ? ": " substr(attribute("message"), 1, 100) : ""
+/^  <testcase / {
+    method = attribute("name")
+    sub(/[([].*/, "", method)
+    scenario = suite "#" (attribute("classname") == suite ? method : "(nested)")
+    if (!(scenario in report) || report[scenario] != FILENAME) begin_attempt(scenario)
+    seconds[scenario] += attribute("time")
+    cases[scenario]++
+    if (outcome[scenario] == "skipped") end_as("passed")
 }
+
+/^    <skipped[ \/>]/ && ++skips[scenario] == cases[scenario] { end_as("skipped") }
+
+/^    <(failure|error)[ \/>]/ && outcome[scenario] != "FAILED" { end_as("FAILED") }
 
 END {
     if (mode == "exclusions") print_exclusions()

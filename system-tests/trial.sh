@@ -5,18 +5,28 @@ shopt -s nullglob
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 readonly KEPT="$PWD/target/trial"
+# Surefire matches a nested test by the class that declares it, and not by the one that inherits it.
+readonly INHERITED='*Contract$*'
 
 die() { printf 'hypha: %s\n' "$*" >&2; exit 1; }
 
 tagged_classes() { grep -rlE --include='*Test.java' '@Tag\("(trial|long)"\)' "$@"; }
 
-# Prints Surefire's patterns for the folder of a module, or for the beginning of the name of a scenario.
-patterns_of() {
+# Adds to `modules` and `patterns` the folder of a module, or the scenarios whose names begin with a word.
+choose() {
+    local files file class method=''
     if [[ "$1" == */* ]]; then
-        [[ -d "$1/src/test/java" ]] && tagged_classes "$1/src/test/java" | sed 's|.*/src/test/java/||; s|\.java$|*|'
+        files="$(tagged_classes -s "${1%/}/src/test")" || return 1
+        patterns+="$INHERITED,"
     else
-        [[ -n "$(tagged_classes {*,*/*}/src/test | xargs grep -lF "void $1")" ]] && echo "*Test#$1*"
+        files="$(tagged_classes {*,*/*}/src/test | xargs grep -lF "void $1")" || return 1
+        method="#$1*"
     fi
+    for file in $files; do
+        class="${file#*/src/test/java/}"
+        modules+="${modules:+,}${file%%/src/test/*}"
+        patterns+="${class%.java}*$method," # with its nested classes
+    done
 }
 
 # Reads the reports of all runs, the oldest first. The arguments are variables of trial.awk.
@@ -40,7 +50,7 @@ show_progress() {
     done
 }
 
-seed='' form='' resume=false names='' patterns=''
+seed='' form='' resume=false names='' modules='' patterns=''
 while (($# > 0)); do
     case "$1" in
         --short) form=short ;;
@@ -51,7 +61,7 @@ while (($# > 0)); do
             shift ;;
         -*) die "trial has no option $1; ./hypha trial --help lists them" ;;
         *)
-            patterns+="$(patterns_of "$1" | tr '\n' ,)" || die "there is no scenario '$1'; ./hypha trial --help lists them"
+            choose "$1" || die "there is no scenario '$1'; ./hypha trial --help lists them"
             names+="${names:+, }$1" ;;
     esac
     shift
@@ -73,10 +83,13 @@ run=$((${#runs[@]} + 1))
 mkdir "$KEPT/$run"
 
 echo "trial: running ${names:-all scenarios} with seed $seed$(! $resume || echo ', except what has passed')"
+length=(-Dhypha.trial=false)
+[[ "$form" == short ]] || length=(-Dhypha.trial=true -DforkCount=1) # a second class at a time would falsify the times
 status=0
-./mvnw -B -q -T1 -Dquick verify -Dgroups='trial | long' -DexcludedGroups=none -Dtest.jit= \
-    -Dhypha.trial="$([[ "$form" == full ]] && echo true || echo false)" -Dhypha.test.seed="$seed" \
-    -Dtest="${patterns:-*Test,}$(outcomes mode=exclusions)" -Dtest.reports="$KEPT/$run" \
+./mvnw -B -q -T1 -Dquick verify ${modules:+-am -pl "$modules"} \
+    -Dgroups='trial | long' -DexcludedGroups=none -Dtest.jit= \
+    "${length[@]}" -Dhypha.test.seed="$seed" \
+    -Dtest="${patterns:-*Test*,$INHERITED,}$(outcomes mode=exclusions)" -Dtest.reports="$KEPT/$run" \
     -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info \
     -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true | show_progress || status=$?
 outcomes mode=summary build="$status"

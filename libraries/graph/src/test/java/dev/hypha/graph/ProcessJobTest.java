@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ProcessJobTest {
     private static final int KILLS = Integer.getInteger("hypha.graph.kills", Role.values().length);
-    private static final long SEED = Long.getLong("hypha.graph.seed", 1);
+    private static final long SEED = Long.getLong("hypha.graph.seed", Long.getLong("hypha.test.seed", 1));
     private static final long PATH = 1_000_000;
     private static final int PATH_LENGTH = 200;
 

@@ -29,7 +29,7 @@ class MutatedModulesTest {
         for (String name : List.of("probe", "wasi", "words-c", "words-rust", "words-assemblyscript")) {
             originals.add(Files.readAllBytes(Guests.path(name)));
         }
-        SplittableRandom random = new SplittableRandom(Long.getLong("hypha.trial.seed", 1));
+        SplittableRandom random = new SplittableRandom(Long.getLong("hypha.test.seed", 1));
         int accepted = 0;
         long longestNanos = 0;
         for (int turn = 0; turn < (IS_TRIAL ? 20_000 : 2000); turn++) {

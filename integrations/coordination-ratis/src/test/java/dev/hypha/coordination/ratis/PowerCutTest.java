@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// All members lose power while clients write. `-Dhypha.seed` chooses other faults.
+/// All members lose power while clients write. `-Dhypha.test.seed` chooses other faults.
 @Timeout(900)
 class PowerCutTest {
-    private static final long SEED = Long.getLong("hypha.seed", 31);
+    private static final long SEED = Long.getLong("hypha.test.seed", 31);
 
     @TempDir
     Path folder;

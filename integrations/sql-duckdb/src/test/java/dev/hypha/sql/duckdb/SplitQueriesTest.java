@@ -77,8 +77,11 @@ class SplitQueriesTest {
                 Statement bare = duck.createStatement()) {
             bare.execute("SET TimeZone = 'UTC'; CREATE TABLE a AS FROM '" + folder
                     + "/*/a/*.parquet'; CREATE TABLE b AS FROM '" + folder + "/*/b/*.parquet'");
-            long first = Long.getLong("hypha.seed", 0);
+            long first = Long.getLong("hypha.seed", (Long.getLong("hypha.test.seed", 1) - 1) * RANDOM_QUERIES);
             for (long seed = first; seed < first + RANDOM_QUERIES; seed++) {
+                if (seed > first && seed % 1000 == 0) {
+                    System.out.println("trial: " + (seed - first) + " of " + RANDOM_QUERIES + " random queries");
+                }
                 String query = new RandomQueries(seed).next();
                 List<String> expected;
                 try (Statement each = duck.createStatement();

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,6 +133,8 @@ class FileSourceTest {
     }
 
     @Test
+    @Tag("trial")
+    @Timeout(900) // for the 500 seeds of the trial
     void anyMixOfWritesRotationsAndRestoresGivesEachLineOnce() throws IOException {
         // With seed 78, a replaced file gets the inode of another one that begins alike.
         for (int seed : FilesTrialTest.FULL ? IntStream.range(0, 500).toArray() : new int[] {0, 1, 2, 3, 8, 78}) {
