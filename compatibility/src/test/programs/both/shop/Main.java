@@ -76,7 +76,7 @@ public class Main {
                     lostOn.add(lost.node().name());
                 }
             }
-            if (calls == 100) {
+            if (calls + lostOn.size() == 100) {
                 System.out.println("under load");
             }
         }
