@@ -1,7 +1,5 @@
 package shop;
 
-import dev.hypha.CallFailedException;
-import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
@@ -58,7 +56,6 @@ public class Main {
     /// Calls wherever there is room, until there is a file `stop`.
     private static String load(ClusterRuntime runtime, Path folder) throws Exception {
         int calls = 0;
-        List<String> lostOn = new ArrayList<>();
         List<Order> sent = orders(10);
         while (!Files.exists(folder.resolve("stop"))) {
             List<JoinHandle<List<Order>>> under = new ArrayList<>();
@@ -66,21 +63,14 @@ public class Main {
                 under.add(runtime.spawn(OrdersCalls.same(sent)));
             }
             for (JoinHandle<List<Order>> each : under) {
-                try {
-                    same(sent, each.join(), new NodeId("any"));
-                    calls++;
-                } catch (CallFailedException e) {
-                    if (!(e.failure() instanceof Failure.Lost lost)) {
-                        throw e;
-                    }
-                    lostOn.add(lost.node().name());
-                }
+                same(sent, each.join(), new NodeId("any"));
+                calls++;
             }
-            if (calls + lostOn.size() == 100) {
+            if (calls == 100) {
                 System.out.println("under load");
             }
         }
-        return calls + " calls were right; lost on " + lostOn;
+        return calls + " calls were right";
     }
 
     private static List<Order> orders(int size) {
