@@ -160,9 +160,9 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
         client.registers("quorum", Long.class).get("key"); // Ratis itself would now answer reads without asking
         nodes.kill(followers.get(0), followers.get(1));
         Future<Double> cpu = Trial.inBackground(() -> {
-            // Pauses between attempts to connect grow meanwhile, and the JVM compiles the code of this state.
-            Thread.sleep(size(0, 75_000));
-            return nodes.cpuPercent();
+            double atFirst = nodes.cpuPercent();
+            Thread.sleep(size(0, 65_000)); // pauses between attempts to connect grow meanwhile
+            return Math.max(atFirst, nodes.cpuPercent());
         });
         long longest = 0;
         do {
