@@ -267,13 +267,23 @@ public final class Router implements Routes {
                 if (attempt.number() != attempts) {
                     return;
                 }
-                nextAt = System.nanoTime() + PAUSE_NANOS * Math.min(guesses, PAUSE_FACTOR_MAX);
+                nextAt = System.nanoTime()
+                        + (!hinted && retry.leader().isEmpty() && hasAskedAllOfAMinority(attempt)
+                                ? RESEND_NANOS
+                                : PAUSE_NANOS * Math.min(guesses, PAUSE_FACTOR_MAX));
             }
             // Only one hint in a row is followed, because two members may point at each other. After a pause of
             // this process, the deadline may have passed.
             if (!hinted && System.nanoTime() - begun < timeout.toNanos()) {
                 retry.leader().ifPresent(this::attempt);
             }
+        }
+
+        /// Quick attempts are for an election, which a minority cannot hold.
+        private boolean hasAskedAllOfAMinority(Attempt attempt) {
+            int number = attempt.session().group;
+            int hosts = directory.hosts(number).size();
+            return attempt.number() > hosts && 2 * hosts <= directory.founders(number);
         }
 
         private synchronized String explain() {

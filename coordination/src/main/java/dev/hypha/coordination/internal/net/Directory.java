@@ -46,6 +46,14 @@ public final class Directory {
         return bootstrap.map(known -> known.groups().size()).orElse(0);
     }
 
+    /// The number of members with which a group was founded, or 0 if it is not known.
+    public int founders(int group) {
+        return bootstrap
+                .filter(known -> group < known.groups().size())
+                .map(known -> known.groups().get(group).size())
+                .orElse(0);
+    }
+
     /// The nodes that have a replica of a group.
     public List<NodeId> hosts(int group) {
         return servers.entrySet().stream()

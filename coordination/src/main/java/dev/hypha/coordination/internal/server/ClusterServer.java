@@ -176,7 +176,8 @@ public final class ClusterServer implements Server {
             LOG.warn("coordination: {}", trouble);
             logged = trouble;
         }
-        return replicas.bootstrap().isEmpty() || (!trouble.isEmpty() && now - troubleAt < SILENT_NANOS);
+        boolean isAlone = complete && reports.all().size() == 1; // a new connection ends the pause
+        return replicas.bootstrap().isEmpty() || (!trouble.isEmpty() && !isAlone && now - troubleAt < SILENT_NANOS);
     }
 
     private void found(boolean complete) {

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.hypha.DistributedRuntime;
-import dev.hypha.NodeId;
-import dev.hypha.NodeInfo;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.internal.net.BootstrapConfig;
@@ -20,12 +17,9 @@ import dev.hypha.coordination.internal.state.Entry;
 import dev.hypha.coordination.internal.state.Query;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.internal.state.StateMachine;
-import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.ServiceMetrics;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -41,36 +35,16 @@ import org.junit.jupiter.api.Timeout;
 /// The test plays the group, and decides in which order requests reach it.
 @Timeout(60)
 class ClaimsTest {
-    private static final NodeId SELF = new NodeId("a");
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
     private final StateMachine state = StateMachine.empty(1, _ -> {});
-    private final Exchange exchange = new Exchange(bridge(), this::receive);
+    private final Exchange exchange = new Exchange(LoneNode.bridge(), this::receive);
     private final Router router = new Router(exchange, new Directory(exchange, _ -> true), null);
     private final Requester requester = new Requester(router, HOUR, Optional.empty());
-    private final Claims claims = new Claims(SELF, new ServiceMetrics());
+    private final Claims claims = new Claims(LoneNode.SELF, new ServiceMetrics());
 
     private record Sent(Request.Propose propose, CompletableFuture<Reply> reply) {}
-
-    private static <T> T fake(Class<T> type, Map<String, Object> answers) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, _) -> answers.get(method.getName())));
-    }
-
-    private static NodeBridge bridge() {
-        return fake(
-                NodeBridge.class,
-                Map.of(
-                        "peers",
-                        Map.of(),
-                        "runtime",
-                        fake(
-                                DistributedRuntime.class,
-                                Map.of(
-                                        "self",
-                                        new NodeInfo(SELF, Map.of(), List.of(), true, true, NodeInfo.State.ACTIVE)))));
-    }
 
     private CompletableFuture<Reply> receive(Request request) {
         if (request instanceof Request.ToGroup(var _, Request.Propose propose)) {
