@@ -1,6 +1,8 @@
 package dev.hypha.spring.test;
 
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.coordination.Coordination;
 import dev.hypha.testkit.cluster.TestCluster;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
@@ -32,18 +34,31 @@ record ClusterPreloader() implements ContextCustomizerFactory, ContextCustomizer
         }
     }
 
-    /// Starts and ends a node that has none of the application's functions, and reports to nobody.
+    /// A node that has none of the application's functions, and reports to nobody.
+    private static ClusterRuntimeBuilder node(String name) {
+        return ClusterRuntime.builder()
+                .node(name)
+                .functions()
+                .observation(Map.of("otel", "off"))
+                .coordination(Map.of("algorithm", "single", "members", "preload"));
+    }
+
     private static void preload() {
         try {
             MethodHandles.lookup().ensureInitialized(TestCluster.class);
-            ClusterRuntime.builder()
-                    .node("preload")
-                    .functions()
-                    .observation(Map.of("otel", "off"))
-                    .listen("tcp://127.0.0.1:0")
-                    .start()
-                    .kill();
-        } catch (IllegalAccessException | RuntimeException | LinkageError e) {
+            ClusterRuntime worker = node("preload").listen("tcp://127.0.0.1:0").start();
+            try {
+                node("preload-client")
+                        .client()
+                        .peers(worker.endpoint().orElseThrow().toString())
+                        .start()
+                        .kill();
+                // Registers bring Jackson 2, and Actuator builds a mapper when it finds that.
+                Coordination.of(worker).registers("preload", String.class).put("key", "");
+            } finally {
+                worker.kill();
+            }
+        } catch (IllegalAccessException | InterruptedException | RuntimeException | LinkageError e) {
             // The start of the real cluster meets the same problem, and fails the test with it.
             LoggerFactory.getLogger(ClusterPreloader.class).debug("classes were not preloaded", e);
         }
