@@ -213,6 +213,7 @@ final class RatisDivision<C, R> {
         try {
             raft = server.getDivision(group.getGroupId());
             added.join();
+            endPolling(raft);
             @SuppressWarnings("unchecked") // it comes from newMachine
             RatisMachine<C, R> machine = (RatisMachine<C, R>) raft.getStateMachine();
             running = new Running<>(raft, machine);
@@ -229,6 +230,14 @@ final class RatisDivision<C, R> {
             fail(
                     hasFailed ? GroupState.Health.WITHDRAWN : GroupState.Health.FAILED,
                     "it cannot be loaded: " + cause(e));
+        }
+    }
+
+    private void endPolling(RaftServer.Division raft) {
+        try {
+            CommitSignal.install(raft);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.debug("group {} goes on polling for commits", name, e);
         }
     }
 

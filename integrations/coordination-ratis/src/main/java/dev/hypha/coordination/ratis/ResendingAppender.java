@@ -2,7 +2,6 @@ package dev.hypha.coordination.ratis;
 
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -15,7 +14,7 @@ import org.slf4j.Logger;
 ///
 /// Ratis 3.3 relies on the next entry for that, because heartbeats acknowledge nothing. But a new leader accepts no
 /// entry until its first one is committed, so it would lead for ever without answering.
-final class ResendingAppender extends GrpcLogAppender {
+final class ResendingAppender extends AlignedAppender {
     private static final Logger LOG = NodeLog.of(ResendingAppender.class);
 
     /// An acknowledgement that is just being handled looks like a lost one.

@@ -1,5 +1,6 @@
 package dev.hypha.coordination.ratis;
 
+import static dev.hypha.testkit.coordination.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,7 +24,9 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.util.IOUtils;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,24 @@ class RatisEngineTest {
                         .close();
             }
         }
+    }
+
+    @Test
+    void idleReplicaWaitsForASignalInsteadOfPolling() throws Exception {
+        try (JvmCluster cluster = new JvmCluster(folder, new ClusterSetup.None())) {
+            cluster.start("idle", "expect", "1");
+            await(() -> Thread.getAllStackTraces().entrySet().stream()
+                    .filter(thread -> thread.getKey().getName().startsWith("idle~"))
+                    .flatMap(thread -> Stream.of(thread.getValue()))
+                    .anyMatch(frame -> frame.getClassName().equals(CommitSignal.class.getName())));
+        }
+    }
+
+    @Test
+    void commitJustBeforeTheWaitIsNotMissed() throws Exception {
+        CommitSignal signal = new CommitSignal();
+        signal.signal();
+        assertTrue(signal.await(100, TimeUnit.MILLISECONDS));
     }
 
     @Test
