@@ -4,7 +4,6 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
-import dev.hypha.RetryPolicy;
 import dev.hypha.cluster.ClusterRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ public class Main {
             System.out.println(
                     switch (arguments[0]) {
                         case "walk" -> walk(runtime, arguments[2]);
-                        case "load" -> load(runtime, Path.of(arguments[2]), Integer.parseInt(arguments[3]));
+                        case "load" -> load(runtime, Path.of(arguments[2]));
                         case "echo" -> echo(runtime, nodes(runtime, Integer.parseInt(arguments[2])));
                         default -> count(runtime, nodes(runtime, Integer.parseInt(arguments[2])));
                     });
@@ -55,13 +54,13 @@ public class Main {
     }
 
     /// Calls wherever there is room, until there is a file `stop`.
-    private static String load(ClusterRuntime runtime, Path folder, int attempts) throws Exception {
+    private static String load(ClusterRuntime runtime, Path folder) throws Exception {
         int calls = 0;
         List<Order> sent = orders(10);
         while (!Files.exists(folder.resolve("stop"))) {
             List<JoinHandle<List<Order>>> under = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
-                under.add(runtime.spawn(OrdersCalls.same(sent).retrying(RetryPolicy.upTo(attempts))));
+                under.add(runtime.spawn(OrdersCalls.same(sent)));
             }
             for (JoinHandle<List<Order>> each : under) {
                 same(sent, each.join(), new NodeId("any"));

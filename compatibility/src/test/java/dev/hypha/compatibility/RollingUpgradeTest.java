@@ -33,16 +33,14 @@ class RollingUpgradeTest {
     void noCallIsLostOrWrongWhileNodesAreReplaced(ReleasedState state) throws Exception {
         Program released = Program.build("released", "then", state.classPath());
         Program today = Program.build("today", "then", ClassPath.all());
-        // The first release cannot say that a call came too late to start, so the manual asks for a retry there.
-        String attempts = state.isFirst() ? "2" : "1";
         Deque<ChildJvm> nodes = new ArrayDeque<>();
         try {
             nodes.add(released.node(1));
             for (int i = 2; i <= NODES; i++) {
                 nodes.add(released.node(i, "--peer", nodes.getLast().endpoint()));
             }
-            try (ChildJvm former = released.client("load", nodes.getLast().endpoint(), folder.toString(), attempts);
-                    ChildJvm current = today.client("load", nodes.getLast().endpoint(), folder.toString(), attempts)) {
+            try (ChildJvm former = released.client("load", nodes.getLast().endpoint(), folder.toString());
+                    ChildJvm current = today.client("load", nodes.getLast().endpoint(), folder.toString())) {
                 former.await("under load");
                 current.await("under load");
                 for (int i = 1; i <= NODES; i++) {

@@ -45,7 +45,7 @@ class GroupsTrialTest {
             assertTrue(client.topology().groups().stream()
                     .allMatch(group -> group.replicas().stream().anyMatch(replica -> replica.applied() > 2)));
             Thread.sleep(Trial.size(0, 60_000)); // threads of the load end, and the compiler
-            double idle = nodes.cpuPercent(60); // a whole check-period, with its comparison of the replicas
+            double idle = nodes.cpuPercent();
             nodes.kill("a");
             Trial.within(10, "all groups have leaders", client::locks);
             // Ratis' heartbeats take most of it: see docs/benchmarks.md.

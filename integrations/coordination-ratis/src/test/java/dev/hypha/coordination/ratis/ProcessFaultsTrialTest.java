@@ -160,9 +160,9 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
         client.registers("quorum", Long.class).get("key"); // Ratis itself would now answer reads without asking
         nodes.kill(followers.get(0), followers.get(1));
         Future<Double> cpu = Trial.inBackground(() -> {
-            double atFirst = nodes.cpuPercent(10);
+            double atFirst = nodes.cpuPercent();
             Thread.sleep(size(0, 65_000)); // pauses between attempts to connect grow meanwhile
-            return Math.max(atFirst, nodes.cpuPercent(10));
+            return Math.max(atFirst, nodes.cpuPercent());
         });
         long longest = 0;
         do {

@@ -152,15 +152,15 @@ final class Processes implements AutoCloseable {
         run(name, "kill", "-CONT");
     }
 
-    /// The share of one core that all processes use together.
-    double cpuPercent(int seconds) throws InterruptedException {
+    /// The share of one core that all processes use together, during ten seconds.
+    double cpuPercent() throws InterruptedException {
         LongSupplier millis = () -> children.values().stream()
                 .mapToLong(child ->
                         child.process().info().totalCpuDuration().orElseThrow().toMillis())
                 .sum();
         long before = millis.getAsLong();
-        Thread.sleep(Trial.size(0, 1000 * seconds));
-        return (millis.getAsLong() - before) / (10.0 * seconds);
+        Thread.sleep(Trial.size(0, 10_000));
+        return (millis.getAsLong() - before) / 100.0;
     }
 
     /// Waits until every group has a leader and exactly these members.
