@@ -67,15 +67,16 @@ final class Neighbours {
                     .or(() -> another ? Optional.empty() : endpoints.stream().findFirst())
                     .ifPresent(wanted::add);
         });
+        // Add before removing: a call waits for a node that is connecting, but fails if it finds no endpoint of it.
+        for (Endpoint endpoint : wanted) {
+            if (dialled.add(endpoint)) {
+                peers.add(endpoint);
+            }
+        }
         for (Endpoint endpoint : Set.copyOf(dialled)) {
             if (!wanted.contains(endpoint)) {
                 dialled.remove(endpoint);
                 peers.remove(endpoint);
-            }
-        }
-        for (Endpoint endpoint : wanted) {
-            if (dialled.add(endpoint)) {
-                peers.add(endpoint);
             }
         }
     }

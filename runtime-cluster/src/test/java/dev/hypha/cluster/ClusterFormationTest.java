@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Call;
 import dev.hypha.ClusterEvent;
 import dev.hypha.ClusterNode;
 import dev.hypha.ClusterNode.State;
 import dev.hypha.ClusterView;
 import dev.hypha.DrainReport;
 import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
 import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
@@ -27,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +120,25 @@ final class ClusterFormationTest {
                 client.spawn(TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("b"))))
                         .join());
         Await.until("the workers see the client", () -> sees(first, "client", State.ACTIVE));
+    }
+
+    @Test
+    void callsWaitForANodeThatReturnsAtAnotherAddress() throws InterruptedException {
+        ClusterRuntime first = node("a");
+        ClusterRuntime second = node("b", first);
+        Call<Integer> onSecond = TasksCalls.add(2, 3).on(Placement.onNode(new NodeId("b")));
+        for (int restart = 0; restart < 5; restart++) {
+            Await.until("a is connected to b", () -> connected(first, "b"));
+            second.kill();
+            Await.until("a has lost b", () -> !connected(first, "b"));
+            // Many calls, so that some look for the node while its endpoints are exchanged.
+            List<JoinHandle<Integer>> waiting =
+                    Stream.generate(() -> first.spawn(onSecond)).limit(200).toList();
+            second = node("b", first);
+            for (JoinHandle<Integer> each : waiting) {
+                assertEquals(5, each.join());
+            }
+        }
     }
 
     @Test
