@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class FaultyNetwork implements AutoCloseable {
     private final Map<LinkDirection, Proxy> proxies = new ConcurrentHashMap<>();
     private final Map<String, Endpoint> listening = new ConcurrentHashMap<>();
     private final Map<Endpoint, String> nodes = new ConcurrentHashMap<>();
+    private final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
     /// @param seed the seed that determines which segments are lost
     FaultyNetwork(long seed, ClusterTransport kind) throws IOException {
@@ -90,11 +92,15 @@ final class FaultyNetwork implements AutoCloseable {
                     plan,
                     seed,
                     direction,
-                    () -> Optional.ofNullable(listening.get(direction.to())),
+                    () -> reachable(direction.to()),
                     fresh(direction.from() + "-" + direction.to()));
         } catch (IOException e) {
             throw new UncheckedIOException("no proxy " + direction, e);
         }
+    }
+
+    private Optional<Endpoint> reachable(String node) {
+        return Optional.ofNullable(listening.get(node)).filter(_ -> !hidden.contains(node));
     }
 
     /// The endpoints at which a node reaches all others.
@@ -114,6 +120,16 @@ final class FaultyNetwork implements AutoCloseable {
     /// Removes the endpoint of a node, so that connections to it are refused.
     void down(String node) {
         listening.remove(node);
+    }
+
+    /// Refuses connections to a node while an action runs, even if the node listens.
+    void hideDuring(String node, Runnable action) {
+        hidden.add(node);
+        try {
+            action.run();
+        } finally {
+            hidden.remove(node);
+        }
     }
 
     void reset(LinkDirection direction) {

@@ -111,6 +111,15 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
                     .peers(network.waysFrom(
                             name, workers.stream().filter(runtimes::containsKey).toList()));
         }
+        if (additions.isEmpty()) {
+            launch(name, builder);
+        } else {
+            // A configured worker starts its services before it listens. This one would report that it has no units.
+            network.hideDuring(name, () -> launch(name, builder));
+        }
+    }
+
+    private void launch(String name, ClusterRuntimeBuilder builder) {
         ClusterRuntime started = builder.start();
         runtimes.put(name, started);
         additions.forEach(each -> each.accept(started));

@@ -1,5 +1,6 @@
 package dev.hypha.testkit.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +15,7 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
@@ -51,6 +53,25 @@ class FaultsTest {
         cluster.awaitConnected();
         assertEquals("node-1", client.spawn(on("node-1", WorkCalls.where())).join());
         assertEquals(1, probe.count("started"));
+    }
+
+    @ClusterTest(nodes = 2)
+    void restartedNodeGetsNoCallBeforeItsAdditions(TestCluster cluster, DistributedRuntime client)
+            throws InterruptedException {
+        Call<String> where = on("node-2", WorkCalls.where());
+        cluster.kill("node-2");
+        cluster.awaitSeen("client", "node-2", NodeInfo.State.CONNECTING);
+        List<Outcome<String>> early = new ArrayList<>();
+        cluster.addToNodes(node -> {
+            if (node.self().id().name().equals("node-2")) {
+                early.add(assertDoesNotThrow(
+                        () -> client.spawn(where.within(Duration.ofSeconds(1))).outcome()));
+            }
+        });
+        cluster.restart("node-2");
+        assertInstanceOf(Failed.class, early.getFirst());
+        cluster.awaitConnected();
+        assertEquals("node-2", client.spawn(where).join());
     }
 
     @ClusterTest(nodes = 2)
