@@ -436,6 +436,19 @@ final class CallerLink implements ChannelLink, FrameHandler {
         if (settled && reason.kind() == CloseReason.Kind.REMOTE) {
             return new Failure.NotStarted("node " + peerId() + " left before the call arrived");
         }
+        if (hasLeftUnsettled(reason) && mayMove(call)) {
+            return new Failure.Moved(peerId());
+        }
         return new Failure.Lost(peerId());
+    }
+
+    /// Whether a node of the first release has ended its drain. It cannot report that a call arrived too late.
+    private boolean hasLeftUnsettled(CloseReason reason) {
+        return draining && reason.kind() == CloseReason.Kind.REMOTE && !knows(Features.OFFERS);
+    }
+
+    private static boolean mayMove(SpawnedCall<?> call) {
+        return call.call().function().traits().idempotent()
+                && call.call().placement().rules().node().isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.spi.WireReader;
@@ -148,6 +149,41 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
         peer.send(FrameType.GOAWAY, 0, 0, _ -> {});
         peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "the node leaves"));
         assertEquals(new Failure.Lost(PEER), failure(handle));
+    }
+
+    @Test
+    void anIdempotentCallThatCrossesTheEndOfAFirstReleaseNodeMovesWithoutARetryPolicy() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = onlyAtPeer(TestFunctionsCalls.goOn("mine"));
+        peer.send(FrameType.GOAWAY, 0, 0, _ -> {});
+        peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "the node leaves"));
+        assertEquals("from the start, attempt 2", outcome(handle).orThrow());
+    }
+
+    @Test
+    void anotherCallThatCrossesTheEndOfAFirstReleaseNodeIsLost() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = onlyAtPeer(TestFunctionsCalls.whereAmI());
+        peer.send(FrameType.GOAWAY, 0, 0, _ -> {});
+        peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "the node leaves"));
+        assertEquals(new Failure.Lost(PEER), failure(handle));
+    }
+
+    @Test
+    void anIdempotentCallIsLostIfAFirstReleaseNodeClosesWithoutADrain() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = onlyAtPeer(TestFunctionsCalls.goOn("mine"));
+        peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "the node leaves"));
+        assertEquals(new Failure.Lost(PEER), failure(handle));
+    }
+
+    /// Spawns a call that goes to the peer, although the node may run it from then on.
+    private JoinHandle<String> onlyAtPeer(Call<String> call) throws InterruptedException {
+        node.taints(List.of(Taint.noSchedule("away")));
+        JoinHandle<String> handle = node.spawn(call.on(Placement.selecting("!none")));
+        var _ = peer.next(FrameType.SPAWN);
+        node.taints(List.of());
+        return handle;
     }
 
     @Test
