@@ -1,5 +1,7 @@
 package shop;
 
+import dev.hypha.CallFailedException;
+import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
@@ -56,6 +58,7 @@ public class Main {
     /// Calls wherever there is room, until there is a file `stop`.
     private static String load(ClusterRuntime runtime, Path folder) throws Exception {
         int calls = 0;
+        List<String> lostOn = new ArrayList<>();
         List<Order> sent = orders(10);
         while (!Files.exists(folder.resolve("stop"))) {
             List<JoinHandle<List<Order>>> under = new ArrayList<>();
@@ -63,14 +66,21 @@ public class Main {
                 under.add(runtime.spawn(OrdersCalls.same(sent)));
             }
             for (JoinHandle<List<Order>> each : under) {
-                same(sent, each.join(), new NodeId("any"));
-                calls++;
+                try {
+                    same(sent, each.join(), new NodeId("any"));
+                    calls++;
+                } catch (CallFailedException e) {
+                    if (!(e.failure() instanceof Failure.Lost lost)) {
+                        throw e;
+                    }
+                    lostOn.add(lost.node().name());
+                }
             }
             if (calls == 100) {
                 System.out.println("under load");
             }
         }
-        return calls + " calls were right";
+        return calls + " calls were right; lost on " + lostOn;
     }
 
     private static List<Order> orders(int size) {

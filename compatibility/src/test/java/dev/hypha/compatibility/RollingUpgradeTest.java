@@ -1,6 +1,7 @@
 package dev.hypha.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
@@ -20,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class RollingUpgradeTest {
     private static final int NODES = 3;
+    private static final int OPEN_CALLS = 20;
+    private static final String LOSSES = "calls were right; lost on \\[(.*)]";
+    private static final String ON_RELEASED_NODES = "(released-\\d(, )?){0," + OPEN_CALLS * NODES + "}";
 
     @TempDir
     private Path folder;
@@ -49,8 +53,11 @@ class RollingUpgradeTest {
                     nodes.removeFirst().terminateAndWait();
                 }
                 Files.createFile(folder.resolve("stop"));
-                former.await("calls were right");
-                current.await("calls were right");
+                assertEquals("", current.awaitGroup(LOSSES));
+                // Between two processes of the first release no code of today runs, and they lose those of the
+                // client's open calls that cross the node's last moment: see docs/operations.md.
+                String lostOn = former.awaitGroup(LOSSES);
+                assertTrue(lostOn.matches(state.isFirst() ? ON_RELEASED_NODES : ""), "calls were lost on " + lostOn);
             }
             assertEquals(NODES, nodes.size());
         } finally {
