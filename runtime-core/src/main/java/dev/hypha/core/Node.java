@@ -107,6 +107,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         timers.everyMillis(NEWS_PERIOD_MILLIS, node::tick);
         timers.everyMillis(NodeHealth.PERIOD_MILLIS, node.parts.health()::report);
         SchedulerWatch.watch(node.parts);
+        CarrierWatch.retain();
         timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.parts)::look);
         @Nullable Listeners listeners = node.parts.events().listeners();
         if (listeners != null) {
@@ -400,6 +401,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         ending.accept(spec.transport());
         parts.services().stop();
         parts.timers().close();
+        CarrierWatch.release();
         parts.dispatcher().nodeClosed();
         parts.peers().undecided().look();
         whenFreed.run();

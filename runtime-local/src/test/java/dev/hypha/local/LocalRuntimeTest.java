@@ -41,7 +41,7 @@ class LocalRuntimeTest {
             List<String> started = Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> !before.contains(thread))
                     .map(Thread::getName)
-                    .filter(name -> name.startsWith("hypha-"))
+                    .filter(name -> name.startsWith("hypha-") && !name.equals("hypha-carrier-watch"))
                     .toList();
             assertEquals(List.of("hypha-timers-local"), started);
         }
