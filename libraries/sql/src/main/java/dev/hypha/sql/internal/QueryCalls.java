@@ -86,13 +86,18 @@ public final class QueryCalls implements AutoCloseable {
             Map<NodeId, ClusterNode> known = new HashMap<>();
             runtime.view().nodes().forEach(node -> known.put(node.id(), node));
             if (asked instanceof Outcome.Success<List<ClusterNode>>(List<ClusterNode> nodes)) {
-                nodes.forEach(node -> known.put(node.id(), node));
+                nodes.forEach(node -> known.merge(node.id(), node, QueryCalls::later));
             }
             known.values().removeIf(node -> !node.facts().runsCalls() || node.state() == ClusterNode.State.LEFT);
             known.values().stream().filter(node -> !node.state().isPresent()).forEach(node -> dead.add(node.id()));
             workers = new TreeSet<>(known.keySet());
         }
         return workers;
+    }
+
+    /// Each node gives up on a suspect by its own timer, so the one that was asked may not have done so yet.
+    static ClusterNode later(ClusterNode own, ClusterNode told) {
+        return told.state() == ClusterNode.State.SUSPECT && !own.state().isPresent() ? own : told;
     }
 
     /// The same workers without those that have died.
