@@ -53,7 +53,7 @@ class FirstStepsTest {
 
         String log = awaitOutput(node, "listens at \\S+ ");
         assertTrue(log.matches("(?s).*\\{[^\n]*HYP-PATH-001 gone.jar .*"), log);
-        assertTrue(log.matches("(?s).*\\{[^\n]*HYP-PATH-002 \\S+mine.jar [^\n]*slf4j-api[^\n]* yours wins.*"), log);
+        assertTrue(log.matches("(?s).*\\{[^\n]*HYP-PATH-002 \\S+mine.jar [^\n]*slf4j-api[^\n]* Hypha's wins.*"), log);
         String endpoint = log.replace("\\/", "/").replaceAll("(?s).*listens at (\\S+).*", "$1");
         Path views = Files.createDirectories(folder.resolve("target/views/in")).resolve("web.jsonl");
         Files.writeString(views, """

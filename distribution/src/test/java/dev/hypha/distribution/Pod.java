@@ -48,6 +48,16 @@ record Pod(String name, Workload workload, String address, Path root, Process pr
         assertEquals(0, process.exitValue(), log());
     }
 
+    /// Writes two files beside the log. Only the first shows who waits for a class, and only the second shows virtual
+    /// threads without a carrier.
+    void dumpThreads() throws IOException, InterruptedException {
+        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        Files.writeString(
+                root.resolve("threads"),
+                Programs.attempt(jcmd, process.pid(), "Thread.print").output());
+        var _ = Programs.attempt(jcmd, process.pid(), "Thread.dump_to_file", root.resolve("virtual-threads"));
+    }
+
     Placement only() {
         return Placement.onNode(new NodeId(name));
     }

@@ -121,12 +121,19 @@ final class Pods implements AutoCloseable {
     }
 
     void awaitMembers(ClusterRuntime client) throws Exception {
-        await(
-                () -> client.view().nodes().stream()
-                        .filter(node -> node.facts().runsCalls() && node.state() == ClusterNode.State.ACTIVE)
-                        .map(node -> node.id().name())
-                        .collect(Collectors.toSet()),
-                pods.keySet()::equals);
+        try {
+            await(
+                    () -> client.view().nodes().stream()
+                            .filter(node -> node.facts().runsCalls() && node.state() == ClusterNode.State.ACTIVE)
+                            .map(node -> node.id().name())
+                            .collect(Collectors.toSet()),
+                    pods.keySet()::equals);
+        } catch (AssertionError e) {
+            for (Pod pod : pods.values()) {
+                pod.dumpThreads();
+            }
+            throw new AssertionError("the logs and threads of the pods are in " + folder, e);
+        }
     }
 
     @Override
