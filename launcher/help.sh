@@ -123,7 +123,7 @@ usage_trial() {
 Usage: ./hypha trial [--short] [--seed N] [--resume] [SCENARIO | MODULE/]...
 
 Runs fault scenarios at full length and with default settings, prints each measurement beside its limit, and exits with 1
-if one fails. It also runs the tests that are too long for the build. All together take about three hours, on two cores that
+if one fails. It also runs the tests that are too long for the build. All together take about four hours, on two cores that
 do nothing else.
 
   --short         runs the short forms, and judges no times
