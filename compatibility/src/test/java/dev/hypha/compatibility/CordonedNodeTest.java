@@ -11,6 +11,7 @@ import dev.hypha.cluster.NodeChange;
 import dev.hypha.cluster.Operator;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,14 +39,16 @@ class CordonedNodeTest {
                         .peers(fresh.endpoint())
                         .start()) {
             watching.await("today-1 may run it");
-            Operator operator = client.operator();
-            assertInstanceOf(Outcome.Success.class, operator.change(new NodeId("today-1"), NodeChange.cordon()));
+            // Both JVMs generate the code for these types first, which takes seconds on a busy machine.
+            Operator operator = client.operator().waiting(Duration.ofMinutes(2));
+            Outcome<NodeFacts> cordoned = operator.change(new NodeId("today-1"), NodeChange.cordon());
+            assertInstanceOf(Outcome.Success.class, cordoned, cordoned::toString);
             watching.await("today-1 has the taint hypha.dev/cordoned:NoSchedule");
             Outcome<NodeFacts> other = operator.change(new NodeId("released-1"), NodeChange.cordon());
             if (state.isFirst()) {
                 assertTrue(other.toString().contains("HYP-CALL-008"), other::toString);
             } else {
-                assertInstanceOf(Outcome.Success.class, other);
+                assertInstanceOf(Outcome.Success.class, other, other::toString);
             }
         }
     }

@@ -55,8 +55,10 @@ class SqlTest {
             assertTrue(
                     tasks.report().notes().toString().contains("released-1 is read as by 'hypha task ls'"),
                     tasks::toString);
-            boolean remembers =
-                    today.operator().ended(new EndedQuery("", "", List.of(), 1)).isComplete();
+            boolean remembers = today.operator()
+                    .waiting(Duration.ofMinutes(2))
+                    .ended(new EndedQuery("", "", List.of(), 1))
+                    .isComplete();
             assertEquals(remembers, sql.query("from ended_tasks").report().isComplete());
         }
     }
