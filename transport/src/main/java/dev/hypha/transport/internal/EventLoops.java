@@ -1,6 +1,5 @@
 package dev.hypha.transport.internal;
 
-import dev.hypha.spi.internal.ErrorGuard;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -19,7 +18,7 @@ final class EventLoops extends MultiThreadIoEventLoopGroup {
         return new SingleThreadIoEventLoop(this, executor, handlers) {
             @Override
             protected void run() {
-                ErrorGuard.restarting("an event loop", super::run).run();
+                LoopWatch.run(this, super::run);
             }
         };
     }

@@ -1,6 +1,5 @@
 package dev.hypha.transport.internal;
 
-import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
@@ -22,7 +21,7 @@ final class MemoryLoop {
     private volatile boolean stopped;
 
     MemoryLoop(String name) {
-        thread = LoopThread.factory(name).newThread(ErrorGuard.restarting("an event loop", this::run));
+        thread = LoopThread.factory(name).newThread(() -> LoopWatch.run(this::execute, this::run));
         thread.start();
     }
 
