@@ -30,6 +30,7 @@ final class CarrierWatch implements Runnable {
     private static final int GROWTH = 4;
 
     private static final int CARRIERS_MAX = 4_096;
+    private static final int EMPTY_THREADS_MAX = 4_096;
 
     private static int nodes;
     private static @Nullable Thread thread;
@@ -91,15 +92,29 @@ final class CarrierWatch implements Runnable {
         // Carriers that compute are the subject of SchedulerWatch: more of them would only share the same processors.
         blockedPeriods = before >= 0 && carrierNanos - before < WORK_NANOS_MIN ? blockedPeriods + 1 : 0;
         if (blockedPeriods >= BLOCKED_PERIODS_MIN || (blockedPeriods > 0 && added > 0)) {
-            addCarriers();
+            addCarriers(probe);
         }
     }
 
-    private void addCarriers() {
+    /// A higher parallelism alone starts no carrier: the JDK starts one only when a task enters an empty queue or fills
+    /// one. So this adds tasks that do nothing until either happens. That carrier then starts the others.
+    private static void startCarrier(Thread probe) {
+        VirtualThreadSchedulerMXBean scheduler = scheduler();
+        int mounted = scheduler.getMountedVirtualThreadCount();
+        for (int each = 0;
+                each < EMPTY_THREADS_MAX && probe.isAlive() && scheduler.getMountedVirtualThreadCount() == mounted;
+                each++) {
+            Thread.startVirtualThread(() -> {});
+        }
+    }
+
+    private void addCarriers(Thread waiting) {
         int before = scheduler().getParallelism();
         int after = Math.max(before, Math.min(before * GROWTH, CARRIERS_MAX));
         scheduler().setParallelism(after);
         added += after - before;
+        // Each new thread picks one of the scheduler's queues, so the next attempt may find a smaller one.
+        Thread.ofPlatform().daemon().name("hypha-carrier-start").start(() -> startCarrier(waiting));
         long now = System.nanoTime();
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + TimeUnit.MINUTES.toNanos(1);

@@ -36,6 +36,13 @@ class BlockedCarriersTest {
         return Rates.RATE;
     }
 
+    /// The scheduler starts no carrier for a task that enters a queue behind others. Each new thread picks a queue.
+    private static void leaveNoQueueEmpty() throws InterruptedException {
+        for (int each = 0; each < 200; each++) {
+            Thread.ofPlatform().start(() -> Thread.startVirtualThread(() -> {})).join();
+        }
+    }
+
     @Test
     void callsEndWhenTheirStaticInitializerWaitsForAnotherVirtualThread() throws InterruptedException {
         int carriers = scheduler.getParallelism();
@@ -46,6 +53,7 @@ class BlockedCarriersTest {
                     calls.add(runtime.spawn(BlockedCarriersTestCalls.rate()));
                 }
                 Await.until(() -> BEGUN.get() >= carriers);
+                leaveNoQueueEmpty();
                 Thread.startVirtualThread(() -> LOADED_RATE.complete(19));
                 for (JoinHandle<Integer> call : calls) {
                     assertEquals(19, call.join());
