@@ -122,7 +122,6 @@ final class MemberTable {
         if (now.equals(before)) {
             return;
         }
-        row.published(now);
         if (before == null) {
             events.add(new ClusterEvent.Joined(epoch(), now));
         } else if (before.incarnation() != now.incarnation()) {
@@ -132,6 +131,7 @@ final class MemberTable {
         } else {
             events.add(new ClusterEvent.FactsChanged(epoch(), now));
         }
+        row.published(now);
     }
 
     void duplicate(NodeId id, long kept, long refused) {
@@ -146,8 +146,8 @@ final class MemberTable {
     void flush(Effects effects) {
         if (!events.isEmpty()) {
             List<ClusterEvent> batch = List.copyOf(events);
-            events.clear();
             view = view.after(batch);
+            events.clear(); // last, so that they stay for the next call if there is no memory for the view
             effects.changed(view, batch);
         }
     }

@@ -13,6 +13,7 @@ import dev.hypha.membership.Member;
 import dev.hypha.membership.MembershipOptions;
 import dev.hypha.membership.Standing;
 import dev.hypha.spi.RuntimeEvent;
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
@@ -119,7 +120,7 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
     public void found(Set<Discovery.Candidate> all) {
         Set<Endpoint> endpoints = new HashSet<>();
         all.forEach(candidate -> endpoints.add(Endpoint.parse(candidate.endpoint())));
-        neighbours.found(endpoints);
+        ErrorGuard.untilMemory(() -> neighbours.found(endpoints));
     }
 
     @Override
@@ -134,13 +135,14 @@ final class ClusterControl implements ClusterMembership.Watcher, Discovery.Liste
 
     // ---- membership
 
+    /// The membership reports each change once, so no step may be lost when a function has filled the heap.
     @Override
     public void changed(ClusterView view, List<ClusterEvent> happened) {
-        happened.forEach(this::act);
-        happened.forEach(this::tell);
-        neighbours.members(endpoints(view));
-        quorum.weigh(view).ifPresent(this::standing);
-        events.tell(view, happened);
+        happened.forEach(each -> ErrorGuard.untilMemory(() -> act(each)));
+        happened.forEach(each -> ErrorGuard.untilMemory(() -> tell(each)));
+        ErrorGuard.untilMemory(() -> neighbours.members(endpoints(view)));
+        ErrorGuard.untilMemory(() -> quorum.weigh(view, this::standing));
+        ErrorGuard.untilMemory(() -> events.tell(view, happened));
     }
 
     /// Notifies the listeners.

@@ -47,6 +47,7 @@ final class Neighbours {
         settle();
     }
 
+    /// It notes each change after it has made it, so that it can be repeated if there was no memory.
     private void settle() {
         Map<Endpoint, NodeId> connected = peers.connected(); // a known node may have moved to another address
         Set<Endpoint> wanted = new HashSet<>(fixed);
@@ -69,14 +70,15 @@ final class Neighbours {
         });
         // Add before removing: a call waits for a node that is connecting, but fails if it finds no endpoint of it.
         for (Endpoint endpoint : wanted) {
-            if (dialled.add(endpoint)) {
+            if (!dialled.contains(endpoint)) {
                 peers.add(endpoint);
+                dialled.add(endpoint);
             }
         }
         for (Endpoint endpoint : Set.copyOf(dialled)) {
             if (!wanted.contains(endpoint)) {
-                dialled.remove(endpoint);
                 peers.remove(endpoint);
+                dialled.remove(endpoint);
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.hypha.core.Node;
 import dev.hypha.membership.QuorumPolicy;
 import dev.hypha.membership.Standing;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Raises the fence of a node while its part of the cluster has no quorum, and publishes this. Used by the thread of
 /// the membership.
@@ -41,20 +42,20 @@ final class QuorumGuard {
         };
     }
 
-    /// Checks a new view.
+    /// Checks a new view. It can be repeated if there was no memory.
     ///
-    /// @return the node's new standing, if it has changed
-    Optional<Standing> weigh(ClusterView view) {
+    /// @param publish receives the node's new standing, if it has changed
+    void weigh(ClusterView view, Consumer<Standing> publish) {
         Optional<String> reason = policy.fenced(view);
         if (awaitsView && reason.isEmpty()) {
             node.unfence();
         }
         awaitsView = false;
         if (reason.isPresent() == fenced) {
-            return Optional.empty();
+            return;
         }
-        fenced = reason.isPresent();
         reason.ifPresentOrElse(why -> node.fence(why, FencePolicy.IDEMPOTENT_ONLY), node::unfence);
-        return Optional.of(fenced ? Standing.FENCED : Standing.ACTIVE);
+        publish.accept(reason.isPresent() ? Standing.FENCED : Standing.ACTIVE);
+        fenced = reason.isPresent();
     }
 }

@@ -61,7 +61,11 @@ final class Peer implements AutoCloseable {
         this.endpoint = endpoint;
     }
 
+    /// Begins to connect, unless it has begun already.
     synchronized void start() {
+        if (thread != null) {
+            return;
+        }
         thread = Thread.ofVirtual()
                 .name("hypha-peer-" + endpoint)
                 .start(ErrorGuard.restarting("the connection to " + endpoint, this::keepConnected));

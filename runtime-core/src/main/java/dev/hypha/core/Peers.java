@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
@@ -37,15 +38,14 @@ public final class Peers {
         this.undecided = new UndecidedCalls(node, inTransit);
     }
 
-    /// Connects to a node, and connects again whenever the connection is lost, until the node is removed.
+    /// Connects to a node, and connects again whenever the connection is lost, until the node is removed. Adding
+    /// it again completes an attempt for which there was no memory.
     ///
     /// @param endpoint where the node accepts connections
     public void add(Endpoint endpoint) {
-        Peer peer = new Peer(node, endpoint);
-        if (peers.putIfAbsent(endpoint, peer) == null) {
-            changed();
-            peer.start();
-        }
+        Peer peer = peers.computeIfAbsent(endpoint, _ -> new Peer(node, endpoint));
+        changed();
+        peer.start();
     }
 
     /// Sends no more calls to a node. Calls that it already has can end; then its connection closes.
@@ -54,10 +54,12 @@ public final class Peers {
     public void remove(Endpoint endpoint) {
         @Nullable Peer peer = peers.remove(endpoint);
         if (peer != null) {
-            retired.removeIf(each -> each.links().isEmpty());
-            retired.add(peer);
-            peer.retire();
-            changed();
+            ErrorGuard.untilMemory(() -> {
+                retired.removeIf(each -> each.links().isEmpty());
+                retired.add(peer);
+                peer.retire();
+                changed();
+            });
         }
     }
 

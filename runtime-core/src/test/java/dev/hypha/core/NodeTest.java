@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Failure;
@@ -68,6 +69,20 @@ final class NodeTest {
                 LabelProof.NONE,
                 Observation.NONE,
                 NodeOptions.DEFAULT.withDrainTimeout(Duration.ofSeconds(1))));
+    }
+
+    @Test
+    void addingAPeerAgainConnectsToItIfThereWasNoMemory() throws InterruptedException {
+        try (Node late = node("late", false)) {
+            Runnable failing = () -> {
+                throw new OutOfMemoryError("for a moment");
+            };
+            late.peers().destinations().whenChanged(failing, Duration.ofHours(1).toNanos());
+            assertThrows(OutOfMemoryError.class, () -> late.peers().add(endpoint));
+            late.peers().add(endpoint);
+            assertTrue(late.peers().awaitConnected(Duration.ofMinutes(1)));
+            assertEquals(42, late.spawn(TestFunctionsCalls.add(40, 2)).join());
+        }
     }
 
     @Test

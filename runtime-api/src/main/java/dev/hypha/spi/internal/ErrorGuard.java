@@ -74,7 +74,7 @@ public final class ErrorGuard {
             } catch (OutOfMemoryError e) {
                 LockSupport.parkNanos(PAUSE_NANOS);
                 try {
-                    guard = guard == null ? new ErrorGuard("the end or start of a call") : guard;
+                    guard = guard == null ? new ErrorGuard("a step of the node") : guard;
                     guard.failed(e);
                 } catch (OutOfMemoryError again) {
                     // there is not even memory for the guard yet
