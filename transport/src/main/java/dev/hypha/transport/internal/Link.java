@@ -24,8 +24,8 @@ interface Link {
 
     /// Sends the accepted bytes.
     ///
-    /// @return false if the other side is slow; then `whenDrained` runs on the reading thread when everything is
-    ///     sent or the link is closed
+    /// @return false if the other side is slow, or other links are served first; then `whenDrained` runs on the
+    ///     reading thread when everything is sent or the link is closed
     boolean flush(Runnable whenDrained);
 
     /// Whether [#writeNow] may be called.

@@ -78,8 +78,8 @@ final class LoopWatch {
         Exception stack = new Exception("the stack of " + thread.getName());
         stack.setStackTrace(frames);
         LOG.warn(
-                "HYP-RUN-013 the event loop {} has been blocked for {} s in {}; its connections send and receive nothing"
-                        + " meanwhile. Listeners and nonBlocking functions must not wait",
+                "HYP-RUN-013 the event loop {} has been blocked for {} s in {}; its connections send and receive"
+                        + " nothing meanwhile. Listeners and nonBlocking functions must not wait",
                 thread.getName(),
                 periods * PERIOD_SECONDS,
                 firstOutsideTheJdk(frames),

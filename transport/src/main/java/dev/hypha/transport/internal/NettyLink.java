@@ -34,6 +34,9 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     private static final int READS_MAX = 64;
     private static final int READ_BYTES_MAX = 16 * FrameParser.BUFFER_BYTES;
 
+    /// The limit for writing. A socket never fills while its reader is faster than the encryption.
+    static final int WRITE_BYTES_MAX = 2 << 20;
+
     private final Channel channel;
     private final EventExecutor loop;
     private final @Nullable SslHandler tls;
@@ -42,6 +45,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     private final FrameConnection connection;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Throwable cause;
+    private long bytesSincePause;
     private volatile @Nullable DirectWriter direct;
 
     NettyLink(Channel channel, EventLoop loop, Setup setup, @Nullable SslHandler tls, String address) {
@@ -140,6 +144,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void write(ByteBuf bytes) {
+        bytesSincePause += bytes.readableBytes();
         var _ = context().write(bytes, channel.voidPromise());
     }
 
@@ -147,10 +152,15 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     public boolean flush(Runnable whenDrained) {
         context().flush();
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-        if (waiting == null || waiting.isEmpty()) {
+        if (waiting != null && !waiting.isEmpty()) {
+            context().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> whenDrained.run());
+        } else if (bytesSincePause >= WRITE_BYTES_MAX) {
+            // Only a scheduled task waits for the next reads, and only its listener runs if the loop ends before.
+            loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(_ -> whenDrained.run());
+        } else {
             return true;
         }
-        context().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> whenDrained.run());
+        bytesSincePause = 0;
         return false;
     }
 

@@ -98,7 +98,7 @@ class BatchWriterTest {
         }
     }
 
-    private static final class NoValues implements ValueCodec {
+    static final class NoValues implements ValueCodec {
         @Override
         public void write(@Nullable Object value, WireWriter out) {
             throw new AssertionError(value);

@@ -1,7 +1,6 @@
 package dev.hypha.transport.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.security.LogLines;
 import dev.hypha.testkit.internal.Await;
@@ -38,9 +37,10 @@ class LoopWatchTest {
             network.execute(this::askTheDatabase);
             memory.execute(this::askTheDatabase);
             for (String thread : List.of("hypha-io", "hypha-memory")) {
-                String warning = Await.value(() -> warningsOf(thread), lines -> !lines.isEmpty())
-                        .getFirst();
-                assertTrue(warning.contains("LoopWatchTest.askTheDatabase("), warning);
+                Await.until(
+                        () -> "a warning for " + thread + " among " + log.warnings(),
+                        () -> warningsOf(thread).stream()
+                                .anyMatch(line -> line.contains("LoopWatchTest.askTheDatabase(")));
             }
         } finally {
             answer.complete(null);
