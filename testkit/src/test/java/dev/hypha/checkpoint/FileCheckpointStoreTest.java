@@ -32,7 +32,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("a process that another test starts holds the open files for a moment, and with them their room")
 class FileCheckpointStoreTest extends CheckpointStoreContract {
     private static final CheckpointKey KEY = new CheckpointKey("job", 1, "state");
 
