@@ -47,7 +47,7 @@ final class Neighbours {
         settle();
     }
 
-    /// It notes each change after it has made it, so that it can be repeated if there was no memory.
+    /// Updates `dialled` only after each change has succeeded, so that it can run again if there was no memory.
     private void settle() {
         Map<Endpoint, NodeId> connected = peers.connected(); // a known node may have moved to another address
         Set<Endpoint> wanted = new HashSet<>(fixed);

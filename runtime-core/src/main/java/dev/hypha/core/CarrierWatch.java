@@ -30,7 +30,9 @@ final class CarrierWatch implements Runnable {
     private static final int GROWTH = 4;
 
     private static final int CARRIERS_MAX = 4_096;
-    private static final int EMPTY_THREADS_MAX = 4_096;
+
+    /// The most tasks that one attempt of [#startCarrier] adds.
+    private static final int FILLER_TASKS_MAX = 4_096;
 
     private static int nodes;
     private static @Nullable Thread thread;
@@ -96,25 +98,13 @@ final class CarrierWatch implements Runnable {
         }
     }
 
-    /// A higher parallelism alone starts no carrier: the JDK starts one only when a task enters an empty queue or fills
-    /// one. So this adds tasks that do nothing until either happens. That carrier then starts the others.
-    private static void startCarrier(Thread probe) {
-        VirtualThreadSchedulerMXBean scheduler = scheduler();
-        int mounted = scheduler.getMountedVirtualThreadCount();
-        for (int each = 0;
-                each < EMPTY_THREADS_MAX && probe.isAlive() && scheduler.getMountedVirtualThreadCount() == mounted;
-                each++) {
-            Thread.startVirtualThread(() -> {});
-        }
-    }
-
-    private void addCarriers(Thread waiting) {
+    private void addCarriers(Thread blockedProbe) {
         int before = scheduler().getParallelism();
         int after = Math.max(before, Math.min(before * GROWTH, CARRIERS_MAX));
         scheduler().setParallelism(after);
         added += after - before;
         // Each new thread picks one of the scheduler's queues, so the next attempt may find a smaller one.
-        Thread.ofPlatform().daemon().name("hypha-carrier-start").start(() -> startCarrier(waiting));
+        Thread.ofPlatform().daemon().name("hypha-carrier-start").start(() -> startCarrier(blockedProbe));
         long now = System.nanoTime();
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + TimeUnit.MINUTES.toNanos(1);
@@ -124,6 +114,18 @@ final class CarrierWatch implements Runnable {
                             + " where they wait, run: jcmd {} Thread.print",
                     before,
                     ProcessHandle.current().pid());
+        }
+    }
+
+    /// A higher parallelism alone starts no carrier: the JDK starts one only when a task enters an empty queue or fills
+    /// one. So this adds tasks that do nothing until either happens. That carrier then starts the others.
+    private static void startCarrier(Thread probe) {
+        VirtualThreadSchedulerMXBean scheduler = scheduler();
+        int mounted = scheduler.getMountedVirtualThreadCount();
+        for (int each = 0;
+                each < FILLER_TASKS_MAX && probe.isAlive() && scheduler.getMountedVirtualThreadCount() == mounted;
+                each++) {
+            Thread.startVirtualThread(() -> {});
         }
     }
 

@@ -18,7 +18,7 @@ final class EventLoops extends MultiThreadIoEventLoopGroup {
         return new SingleThreadIoEventLoop(this, executor, handlers) {
             @Override
             protected void run() {
-                LoopWatch.run(this, super::run);
+                LoopWatch.runWatched(this, super::run);
             }
         };
     }

@@ -32,7 +32,7 @@ final class LoopWatch {
     ///
     /// @param loop adds a task to the loop
     /// @param body runs the loop
-    static void run(Executor loop, Runnable body) {
+    static void runWatched(Executor loop, Runnable body) {
         LoopWatch watch = new LoopWatch(Thread.currentThread(), loop);
         Thread watching = Thread.ofVirtual()
                 .name("hypha-loop-watch")

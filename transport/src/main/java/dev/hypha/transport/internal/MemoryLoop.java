@@ -21,7 +21,7 @@ final class MemoryLoop {
     private volatile boolean stopped;
 
     MemoryLoop(String name) {
-        thread = LoopThread.factory(name).newThread(() -> LoopWatch.run(this::execute, this::run));
+        thread = LoopThread.factory(name).newThread(() -> LoopWatch.runWatched(this::execute, this::run));
         thread.start();
     }
 

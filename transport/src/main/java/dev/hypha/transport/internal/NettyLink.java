@@ -34,7 +34,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     private static final int READS_MAX = 64;
     private static final int READ_BYTES_MAX = 16 * FrameParser.BUFFER_BYTES;
 
-    /// The limit for writing. A socket never fills while its reader is faster than the encryption.
+    /// The limit for writing before others are served. A socket never fills while its reader outruns the encryption.
     static final int WRITE_BYTES_MAX = 2 << 20;
 
     private final Channel channel;
