@@ -250,15 +250,14 @@ final class Executions {
     /// the limit.
     void takeSlotBack(Execution execution) {
         Family members = execution.family();
-        int before;
         synchronized (members) {
             if (!members.endsToWait()) {
                 return;
             }
-            before = execution.clearBits(Lifecycle.BLOCKED);
-        }
-        if ((before & (Lifecycle.UNGATED | Lifecycle.RELEASED)) == 0) {
-            gate.reenter();
+            int before = execution.clearBits(Lifecycle.BLOCKED);
+            if ((before & (Lifecycle.UNGATED | Lifecycle.RELEASED)) == 0) {
+                gate.reenter();
+            }
         }
     }
 

@@ -294,12 +294,26 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
 
     /// Gives the slot back, at most once.
     final void release() {
-        int before = setBits(RELEASED);
+        int before = markReleased();
         if ((before & RELEASED) == 0) {
             forget();
             if ((before & (INLINE | UNGATED | BLOCKED)) == 0) { // a call that lent out its slot holds none
                 node.executions().gate().leave();
             }
+        }
+    }
+
+    /// Waits for a thread of the call that is taking the slot back. Otherwise the slot could be returned before it is
+    /// counted again.
+    ///
+    /// @return the bits before the change
+    private int markReleased() {
+        @Nullable Family members = familyOrNull();
+        if (members == null) {
+            return setBits(RELEASED);
+        }
+        synchronized (members) {
+            return setBits(RELEASED);
         }
     }
 
