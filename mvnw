@@ -158,6 +158,14 @@ MAVEN_USER_HOME="${MAVEN_USER_HOME:-${HOME}/.m2}"
 MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_string "$distributionUrl")"
 
 exec_maven() {
+  # Added for Hypha: see tools/build-extension.
+  case " $* " in
+  *" verify "* | *" test "*)
+    if extension="$(sh "$(dirname "$0")/tools/build-extension/compile" "$MAVEN_HOME")"; then
+      set -- "-Dmaven.ext.class.path=$extension" --no-transfer-progress "$@"
+    fi
+    ;;
+  esac
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }

@@ -20,32 +20,34 @@
 
   <!-- The last folder = artifactId, in the order of dependency. -->
   <modules>
-    <module>build-compiler</module>
+    <module>tools/build-compiler</module>
+    <module>tools/build-junit</module>
+    <module>tools/build-extension</module>
     <module>annotations</module>
-    <module>testkit-support</module>
+    <module>testing/testkit-support</module>
     <module>runtime-api</module>
     <module>processor</module>
-    <module>codec</module>
-    <module>yaml</module>
+    <module>components/codec</module>
+    <module>components/yaml</module>
     <module>security</module>
     <module>transport</module>
     <module>placement</module>
-    <module>discovery</module>
-    <module>membership</module>
-    <module>checkpoint</module>
-    <module>testkit</module>
+    <module>components/discovery</module>
+    <module>components/membership</module>
+    <module>components/checkpoint</module>
+    <module>testing/testkit</module>
     <module>integrations/checkpoint-rocksdb</module>
     <module>integrations/checkpoint-redis</module>
     <module>integrations/checkpoint-jdbc</module>
     <module>runtime-core</module>
     <module>runtime-local</module>
     <module>runtime-cluster</module>
-    <module>coordination</module>
-    <module>observability</module>
+    <module>components/coordination</module>
+    <module>components/observability</module>
     <module>libraries/text</module>
     <module>libraries/sql</module>
     <module>libraries/durable</module>
-    <module>testkit-cluster</module>
+    <module>testing/testkit-cluster</module>
     <module>libraries/blobs</module>
     <module>integrations/coordination-ratis</module>
     <module>libraries/units</module>
@@ -71,7 +73,7 @@
     <module>libraries/sql-console</module>
     <module>libraries/alerts</module>
     <module>libraries/stream</module>
-    <module>fuzz</module>
+    <module>testing/fuzz</module>
     <module>libraries/stream-rocksdb</module>
     <module>libraries/stream-console</module>
     <module>integrations/stream-kafka</module>
@@ -80,13 +82,14 @@
     <module>integrations/stream-jdbc</module>
     <module>cli</module>
     <module>integrations/ledger-hiero</module>
+    <module>samples/quickstart</module>
     <module>samples</module>
-    <module>system-tests</module>
+    <module>testing/system-tests</module>
     <module>distribution</module>
     <module>distribution/ledger-hiero</module>
     <module>bench</module>
-    <module>compatibility</module>
-    <module>bom</module>
+    <module>testing/compatibility</module>
+    <module>tools/bom</module>
   </modules>
 
   <properties>
@@ -95,17 +98,21 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
-    <argLine>--enable-native-access=ALL-UNNAMED ${test.jit}</argLine>
-    <!-- Tests with this tag belong to ./hypha trial; -DexcludedGroups=none runs them too. -->
-    <excludedGroups>long</excludedGroups>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
+    <!-- CONTRIBUTING.md explains the tags. -DexcludedGroups=none runs all tests. -->
+    <excludedGroups>process,large,long</excludedGroups>
+    <spotless.check.skip>true</spotless.check.skip>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- ./hypha trial keeps its reports where a build does not overwrite them. -->
     <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
-         clear this. The third option prefers the serial collector, unless the user chooses another. -->
+         clear this. The third option prefers the serial collector, unless the user chooses another. The last three
+         leave the interpreter sooner, and save the collections while classes load. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jit>
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -XX:CompileThresholdScaling=0.25 -XX:MetaspaceSize=256m -Xmn256m</test.jit>
 
     <!-- Which versions resolve and why: a newer one is not always complete on Central. -->
     <archunit.version>1.5.1</archunit.version>
@@ -244,6 +251,11 @@
         <groupId>run.endive</groupId>
         <artifactId>wasi</artifactId>
         <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>3.55.1</version>
       </dependency>
       <dependency>
         <groupId>io.roastedroot</groupId>
@@ -503,10 +515,12 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${argLine} @{test.agent}</argLine>
+            <enableOutErrElements>false</enableOutErrElements>
             <reportsDirectory>${test.reports}</reportsDirectory>
-            <!-- For the JVMs that tests start: see SharedClasses in testkit. -->
+            <!-- For the JVMs that tests start: see SharedClasses and ProcessTests. -->
             <systemPropertyVariables>
               <hypha.test.archives>${project.build.directory}/class-archives</hypha.test.archives>
+              <hypha.test.slots>${maven.multiModuleProjectDirectory}/target/test-slots</hypha.test.slots>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -516,7 +530,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>build-compiler,processor,testkit,testkit-support,fuzz,cli,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
+            <skippedModules>build-compiler,build-extension,build-junit,processor,testkit,testkit-support,fuzz,cli,quickstart,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->
@@ -614,17 +628,51 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway, as errors. -Dquick leaves them out of the inner loop. -->
+    <!-- Adds the tests that start JVMs, servers and tools, and the large ones. -Dtest=NAME does that too. -->
+    <profile>
+      <id>processes</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+      </properties>
+    </profile>
+
+    <profile>
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>src/test/java</exists>
+        </file>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.hypha</groupId>
+          <artifactId>build-junit</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <!-- Error Prone, NullAway and the format, as errors. .ci/run and .ci/changed turn them on. -->
     <profile>
       <id>checks</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>lint</name>
         </property>
       </activation>
       <properties>
         <!-- Error Prone needs javac's internals: a javac of its own, unless .mvn/jvm.config opened them in Maven's JVM. -->
         <javac.fork>true</javac.fork>
+        <spotless.check.skip>false</spotless.check.skip>
         <errorprone.args>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.args>
       </properties>
       <build>
@@ -738,7 +786,7 @@
           <name>!quick</name>
         </property>
         <file>
-          <missing>src/main/java/dev/hypha/build</missing>
+          <missing>src/main/java/dev/hypha/build/ReusingJavac.java</missing>
         </file>
       </activation>
       <build>

@@ -14,13 +14,6 @@
   <name>Hypha :: cli</name>
   <description>Commands for people who run clusters: nodes and tasks, certificates and their authority, policies, jobs</description>
 
-  <properties>
-    <!-- These tests wait for processes and time-outs about half of the time. -->
-    <forkCount>2</forkCount>
-    <!-- So the longest test does not begin last. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

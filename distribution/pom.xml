@@ -15,7 +15,6 @@
   <description>The folder target/hypha, which runs without a checkout, and the tests of the files in deploy</description>
 
   <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
     <!-- That of the toolchain. -->
     <packaging.java>java</packaging.java>
     <maven.install.skip>true</maven.install.skip>
@@ -233,6 +232,13 @@
           <execution>
             <id>default-test</id>
             <phase>integration-test</phase>
+            <configuration>
+              <systemPropertyVariables>
+                <tutorial.maven>${maven.home}</tutorial.maven>
+                <tutorial.repository>${settings.localRepository}</tutorial.repository>
+                <tutorial.version>${project.version}</tutorial.version>
+              </systemPropertyVariables>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -14,11 +14,6 @@
   <name>Hypha :: runtime-core</name>
   <description>One node: takes calls, runs them, tracks them, drains</description>
 
-  <properties>
-    <!-- Tested with the optimizing compiler, as it runs in production. -->
-    <test.jit/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>
@@ -79,6 +74,12 @@
       <artifactId>logback-classic</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>testkit-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -111,4 +112,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>processes</id>
+      <properties>
+        <!-- Tested with the optimizing compiler, as it runs in production. -->
+        <test.jit/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

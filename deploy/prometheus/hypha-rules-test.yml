@@ -5,6 +5,26 @@ rule_files:
 evaluation_interval: 1m
 
 tests:
+  - name: a node that is stuck, and one that has processors left
+    interval: 1m
+    input_series:
+      - series: 'hypha_node_stuck{hypha_node_name="a"}'
+        values: "0 1x5"
+      - series: 'hypha_task_abandoned{hypha_node_name="a", code_function_name="Pdf.render"}'
+        values: "1 2x5"
+      - series: 'hypha_node_stuck{hypha_node_name="b"}'
+        values: "0x6"
+      - series: 'hypha_task_abandoned{hypha_node_name="b", code_function_name="Pdf.render"}'
+        values: "1x6"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: HyphaNodeStuck
+        exp_alerts:
+          - exp_labels: {severity: critical, hypha_node_name: a, code_function_name: Pdf.render}
+            exp_annotations:
+              summary: "Node a is stuck in Pdf.render"
+              description: "Calls that did not stop hold all its processors. Restart it, unless exit-when-stuck-for does that (HYP-RUN-014)."
+
   - name: a node that is down, one that is fenced, one that drains for ever
     interval: 1m
     input_series:
@@ -43,7 +63,7 @@ tests:
           - exp_labels: {severity: warning, hypha_node_name: c}
             exp_annotations:
               summary: "Node c has not been ready for ten minutes"
-              description: "Either a drain does not end because calls still run on the node, or all other nodes refuse the node because its name is in use or its certificate is revoked or has expired. See its log."
+              description: "Either a drain does not end because calls still run on the node, or it is stuck, or all other nodes refuse the node because its name is in use or its certificate is revoked or has expired. See its log."
       - eval_time: 9m
         alertname: HyphaNodeUnreachable
         exp_alerts:

@@ -21,6 +21,15 @@ groups:
           summary: "Node {{ $labels.hypha_node_name }} is fenced"
           description: "The node sees no quorum, and starts only idempotent calls. Look for a network partition (docs/operations.md)."
 
+      - alert: HyphaNodeStuck
+        expr: hypha_task_abandoned > 0 and ignoring (code_function_name) hypha_node_stuck == 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Node {{ $labels.hypha_node_name }} is stuck in {{ $labels.code_function_name }}"
+          description: "Calls that did not stop hold all its processors. Restart it, unless exit-when-stuck-for does that (HYP-RUN-014)."
+
       - alert: HyphaNodeNotReady
         expr: hypha_node_ready == 0
         for: 10m
@@ -28,7 +37,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.hypha_node_name }} has not been ready for ten minutes"
-          description: "Either a drain does not end because calls still run on the node, or all other nodes refuse the node because its name is in use or its certificate is revoked or has expired. See its log."
+          description: "Either a drain does not end because calls still run on the node, or it is stuck, or all other nodes refuse the node because its name is in use or its certificate is revoked or has expired. See its log."
 
       - alert: HyphaNodeUnreachable
         expr: sum by (hypha_node_name) (hypha_node_known{hypha_node_state="connecting"}) > 0

@@ -20,6 +20,7 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>samples/jobs/**</include>
+        <include>samples/quickstart/src/main/**</include>
         <include>samples/src/main/**</include>
         <include>samples/src/starter/**</include>
         <include>integrations/spring-boot-starter/src/shop/**</include>
@@ -35,7 +36,7 @@
     </fileSet>
     <!-- In lib, so that an image that copies bin and lib is whole. -->
     <fileSet>
-      <directory>${project.basedir}/../launcher</directory>
+      <directory>${project.basedir}/../tools/launcher</directory>
       <outputDirectory>lib/launcher</outputDirectory>
     </fileSet>
     <!-- The billing sample looks for its next version beside its jar. -->
@@ -49,6 +50,11 @@
       <source>${project.basedir}/../samples/target/samples-${project.version}.jar</source>
       <outputDirectory>samples/lib</outputDirectory>
       <destName>samples.jar</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/../samples/quickstart/target/quickstart-${project.version}.jar</source>
+      <outputDirectory>samples/lib</outputDirectory>
+      <destName>quickstart.jar</destName>
     </file>
     <file>
       <source>${project.basedir}/../samples/target/samples-${project.version}-programs.jar</source>

@@ -16,7 +16,6 @@
   <description>Avro for the keys and values of Kafka's records</description>
 
   <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
     <avro.version>1.12.2</avro.version>
   </properties>
 

@@ -15,10 +15,6 @@
   <name>Hypha :: stream-kafka</name>
   <description>Kafka as a source and a sink of streams</description>
 
-  <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

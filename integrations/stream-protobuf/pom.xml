@@ -16,7 +16,6 @@
   <description>Protobuf for the keys and values of Kafka's records</description>
 
   <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
     <protobuf.version>4.36.2</protobuf.version>
   </properties>
 

@@ -15,11 +15,6 @@
   <name>Hypha :: graph</name>
   <description>Bulk-synchronous graph computing on the runtime</description>
 
-  <properties>
-    <!-- As ./hypha and the worker processes run. -->
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -15,10 +15,6 @@
   <name>Hypha :: stream-console</name>
   <description>Stream jobs in the console and its API</description>
 
-  <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -15,10 +15,6 @@
   <name>Hypha :: stream-rocksdb</name>
   <description>The state of streams on disk, in RocksDB</description>
 
-  <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

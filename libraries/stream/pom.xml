@@ -15,10 +15,6 @@
   <name>Hypha :: stream</name>
   <description>Windows over endless input, exactly once if asked</description>
 
-  <properties>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

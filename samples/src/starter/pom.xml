@@ -11,6 +11,7 @@
     <hypha.version>0.1.0-SNAPSHOT</hypha.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <main>Shop</main>
     <!-- Netty loads native libraries, and Fory reads fields by Unsafe: without these, the JVM warns of both. -->
     <jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.options>
   </properties>
@@ -75,14 +76,14 @@
           <argLine>${jvm.options}</argLine>
         </configuration>
       </plugin>
-      <!-- mvn compile exec:exec -->
+      <!-- mvn compile exec:exec, with -Dmain=NAME for another class -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
-          <commandlineArgs>${jvm.options} -classpath %classpath com.example.Shop</commandlineArgs>
+          <commandlineArgs>${jvm.options} -classpath %classpath com.example.${main}</commandlineArgs>
         </configuration>
       </plugin>
     </plugins>

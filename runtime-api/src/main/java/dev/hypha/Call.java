@@ -1,6 +1,8 @@
 package dev.hypha;
 
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.MemorySizes;
+import dev.hypha.spi.NeedResources;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +35,8 @@ public final class Call<R> {
         this.notes = notes;
     }
 
-    /// A call with default options. Generated code calls this; applications use the generated factories.
+    /// A call with default options and the needs of its function. Generated code calls this; applications use the
+    /// generated factories.
     ///
     /// @param <A> the type of the argument record
     /// @param <R> the type of the result
@@ -41,15 +44,64 @@ public final class Call<R> {
     /// @param arguments the function's argument record
     /// @return the call
     public static <A, R> Call<R> of(FunctionDescriptor<A, R> function, A arguments) {
-        return new Call<>(function, arguments, CallOptions.DEFAULT, CallNotes.NONE);
+        return new Call<>(function, arguments, function.callOptions(), CallNotes.NONE);
     }
 
-    /// The same call with this placement.
+    /// The same call with this placement. It keeps its needs: [#processors], [#memory(String)] and [#maxPerNode].
     ///
     /// @param placement where it may run
     /// @return the new call
     public Call<R> on(Placement placement) {
-        return with(options.withPlacement(Objects.requireNonNull(placement, "placement")));
+        Objects.requireNonNull(placement, "placement");
+        return with(options.withPlacement(placement.withNeedsOf(placement(), function.name())));
+    }
+
+    /// The same call, which keeps this many processors busy, whatever its function declares. It runs only on a
+    /// node that has so many, and waits there for its turn.
+    ///
+    /// @param count at least 1
+    /// @return the new call
+    public Call<R> processors(int count) {
+        return needing("processors", NeedResources.PROCESSORS, count);
+    }
+
+    /// The same call, which takes this much of the heap, whatever its function declares. It waits until so much of
+    /// its node's memory is not reserved by other calls, and keeps it until it ends, also while it waits for
+    /// children. What it really allocates is neither measured nor limited.
+    ///
+    /// @param size such as `500MB` or `1.5GB`; a KB has 1,024 bytes
+    /// @return the new call
+    /// @throws IllegalArgumentException if the text is not a positive size with a unit
+    public Call<R> memory(String size) {
+        try {
+            return memory(MemorySizes.parse(size));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("memory of a call " + e.getMessage(), e);
+        }
+    }
+
+    /// The same as [#memory(String)], for a size that is computed.
+    ///
+    /// @param bytes at least 1
+    /// @return the new call
+    public Call<R> memory(long bytes) {
+        return needing("memory", NeedResources.MEMORY, bytes);
+    }
+
+    /// The same call, which starts only while fewer than this many calls of its function run on its node, whatever
+    /// the function declares. The calls of all callers count, if they have such a limit too.
+    ///
+    /// @param calls at least 1
+    /// @return the new call
+    public Call<R> maxPerNode(int calls) {
+        return needing("maxPerNode", NeedResources.limitOf(function.name()), calls);
+    }
+
+    private Call<R> needing(String need, String resource, long amount) {
+        if (amount < 1) {
+            throw new IllegalArgumentException(need + " of a call must be at least 1, was " + amount);
+        }
+        return with(options.withPlacement(placement().requiring(resource, amount)));
     }
 
     /// The same call with a deadline: it must end within `timeout` after it was spawned, including queueing and
@@ -192,7 +244,7 @@ public final class Call<R> {
         return notes.retries();
     }
 
-    /// The nodes on which the call may run.
+    /// The nodes on which the call may run. Its needs are among the required resources.
     ///
     /// @return the placement, [Placement#ANY] by default
     public Placement placement() {

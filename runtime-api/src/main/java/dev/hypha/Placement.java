@@ -1,10 +1,12 @@
 package dev.hypha;
 
+import dev.hypha.spi.NeedResources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /// Defines on which nodes a call may run, and how one of them is chosen. An immutable value, checked when it is
@@ -216,6 +218,24 @@ public record Placement(Rules rules, Strategy strategy, boolean rejecting) {
         return new Placement(rules, chosen, rejecting);
     }
 
+    /// This placement for a call that had another one. It may come from a call of another function, whose limit
+    /// does not apply.
+    Placement withNeedsOf(Placement before, String function) {
+        if (rules.resources().isEmpty() && before.rules.resources().isEmpty()) {
+            return this;
+        }
+        Map<String, Long> all = new TreeMap<>(rules.resources());
+        all.keySet().removeIf(name -> NeedResources.isLimit(name) && !name.equals(NeedResources.limitOf(function)));
+        before.rules.resources().forEach((name, amount) -> {
+            if (NeedResources.isNeed(name)) {
+                all.put(name, amount);
+            }
+        });
+        return all.equals(rules.resources())
+                ? this
+                : with(new Rules(rules.required(), rules.preferred(), rules.tolerations(), rules.node(), all));
+    }
+
     private Placement with(Rules changed) {
         return new Placement(changed, strategy, rejecting);
     }
@@ -238,11 +258,19 @@ public record Placement(Rules rules, Strategy strategy, boolean rejecting) {
             parts.add("tolerating " + rules.tolerations());
         }
         if (!rules.resources().isEmpty()) {
-            parts.add("requiring " + new TreeMap<>(rules.resources()) + (rejecting ? " or rejected" : ""));
+            parts.add("requiring " + resourcesText() + (rejecting ? " or rejected" : ""));
         }
         if (!strategy.equals(Strategy.LEAST_LOADED)) {
             parts.add("by " + strategy);
         }
         return parts.isEmpty() ? "any node" : String.join(" ", parts);
+    }
+
+    private String resourcesText() {
+        StringJoiner text = new StringJoiner(", ", "{", "}");
+        new TreeMap<>(rules.resources())
+                .forEach((name, amount) ->
+                        text.add(NeedResources.isNeed(name) ? NeedResources.text(name, amount) : name + "=" + amount));
+        return text.toString();
     }
 }

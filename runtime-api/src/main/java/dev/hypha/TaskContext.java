@@ -85,18 +85,18 @@ public interface TaskContext {
     /// @return the token
     Cancellation cancellation();
 
-    /// Lets other calls of the node run, and throws if this call has been asked to stop. For functions that
-    /// compute for a long time: a thread that neither waits nor pauses blocks its processor for all others.
+    /// Lets other calls of the node run, and throws if this call has been asked to stop. For a loop that waits for
+    /// another call: while calls pause and none ends, the node starts more of them than it has processors. A
+    /// function that only computes needs no pause; it can use `cancellation().throwIfRequested()` to stop.
     ///
     /// ```java
     /// TaskContext task = TaskContext.current();
-    /// for (Order order : orders) {
+    /// while (!othersHaveArrived.get()) {
     ///     task.pause();
-    ///     total += price(order);
     /// }
     /// ```
     ///
-    /// Call it as often as you like, but at least every few milliseconds, on any thread that works for the call.
+    /// Call it as often as you like, on any thread that works for the call.
     /// Most calls only read the clock. A real pause takes about a tenth of a millisecond and happens once in some
     /// milliseconds. A function that catches the exception in order to clean up may continue to call this method;
     /// other calls still get their turn. The interrupt flag is preserved.

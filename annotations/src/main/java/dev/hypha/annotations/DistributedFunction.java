@@ -57,4 +57,21 @@ public @interface DistributedFunction {
     /// This saves a thread switch for each call. The runtime watches this: if a call runs long, it logs a warning
     /// and runs the function on virtual threads from then on.
     boolean nonBlocking() default false;
+
+    /// How many processors a call keeps busy, at least 1. A call runs only on a node that has so many, and waits
+    /// there for its turn. Without this, nodes find out themselves whether the function computes, and then count
+    /// one.
+    ///
+    /// Like [#memory] and [#maxPerNode], it is not part of the function's id, and `Call` has a method of the same
+    /// name that overrides it.
+    int processors() default 0;
+
+    /// How much of the heap a call takes, such as `"500MB"` or `"1.5GB"`; a KB has 1,024 bytes. A call waits until
+    /// so much of its node's memory is not reserved by other calls, and keeps it until it ends, also while it
+    /// waits for children. What it really allocates is neither measured nor limited.
+    String memory() default "";
+
+    /// How many calls of the function may run on one node at once, at least 1; without this, any number. A call
+    /// that waits for its children counts.
+    int maxPerNode() default 0;
 }

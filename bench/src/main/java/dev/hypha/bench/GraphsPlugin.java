@@ -1,5 +1,6 @@
 package dev.hypha.bench;
 
+import dev.hypha.bench.graphs.BoxedPageRank;
 import dev.hypha.graph.CsrSource;
 import dev.hypha.graph.GraphProgram;
 import dev.hypha.graph.GraphSession;

@@ -3,6 +3,7 @@ package dev.hypha.bench;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.bench.calls.CallSystem;
 import dev.hypha.bench.calls.Payload;
+import dev.hypha.bench.support.BenchFunctionsCalls;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.security.Authorizer;

@@ -2,6 +2,7 @@ package dev.hypha.bench;
 
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.stream.Aggregate;
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.Count;
@@ -23,7 +24,6 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Stream;
 
 /// Runs a keyed tumbling count for a harness that compares stream engines. The harness finds [#run] by its name.
 ///
@@ -75,11 +75,7 @@ public final class StreamsPlugin {
             }
             job.start().join();
         } finally {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
+            NodeFolder.deleteTree(folder);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.bench.support.Size;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.nio.file.Path;
@@ -17,25 +18,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs each benchmark once on a tiny input. A benchmark checks its own results, and fails if one is wrong.
 @Timeout(180)
+@Tag("process")
 class BenchmarksTest {
     @TempDir
     Path folder;
 
+    /// Those with one JVM come first, so that the many JVMs of the others find an archive of classes.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            stream.StreamSpeed                              | exactly once on RocksDB
+            durable.DurableSpeed --short                    | submit to result
+            coordination.CoordinationSpeed                  | first write after a killed leader
+            observation.ObservationOverhead                 | Processor time of a call
             calls.CallSpeed hypha netty-codec-vt netty-echo | record of 1 MB
+            batches.BatchSpeed                              | every tenth call is long
             files.FileSpeed count-json count-csv filter     | a filter that writes JSON
             graphs.GraphSpeed                               | LCC
             graphs.GraphJobSpeed                            | rmat-8
-            GraphCheckpoints FOLDER 8                       | of CPU time
-            GraphProcesses FOLDER rmat-8                    | an iteration
-            StreamSpeed                                     | exactly once on RocksDB
-            FanOut                                          | ratio
-            ClusterGrowth                                   | of a stop
-            DurableSpeed --short                            | submit to result
-            CodeSpeed                                       | a metered sieve
-            CoordinationSpeed                               | first write after a killed leader
-            ObservationOverhead                             | Processor time of a call
+            graphs.GraphCheckpoints FOLDER 8                | of CPU time
+            graphs.GraphProcesses FOLDER rmat-8             | an iteration
+            cluster.FanOut                                  | ratio
+            cluster.ClusterGrowth                           | of a stop
+            code.CodeSpeed                                  | a metered sieve
             """)
     void itsResultsAreRight(String command, String printed) throws Exception {
         check("dev.hypha.bench." + command, printed);
@@ -50,7 +54,7 @@ class BenchmarksTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            RolloutSpeed                          | admitting, running and ending
+            coordination.RolloutSpeed             | admitting, running and ending
             sql.SqlSpeed                          | Q22
             alerts.AlertQuality                   | points a second
             endurance.Endurance --for 20s --seed 1 | all results were right

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 /// Writes the help that the launchers print without starting a JVM.
 ///
 /// Each build writes a page for each command, such as `node.ls`. What must work before the first build is in
-/// `launcher/commands.sh`, which [#script] makes and `HelpPagesTest` keeps current.
+/// `tools/launcher/commands.sh`, which [#script] makes and `HelpPagesTest` keeps current.
 final class HelpPages {
     private HelpPages() {}
 
@@ -26,7 +26,8 @@ final class HelpPages {
         write(commands(Main.GROUPS), "", folder);
     }
 
-    /// The content of `launcher/commands.sh`: the commands of some groups, their help, and which of them run long.
+    /// The content of `tools/launcher/commands.sh`: the commands of some groups, their help, and which of them run
+    /// long.
     static String script(List<CommandGroup> groups) {
         Map<String, CommandLine> commands = commands(groups).getSubcommands();
         String longRunning = groups.stream()

@@ -14,6 +14,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.hypha.cli.internal.classpath.ClassPathCheck;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cluster.CommandLog;
 import dev.hypha.cluster.LogFormat;

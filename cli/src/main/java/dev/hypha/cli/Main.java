@@ -3,6 +3,7 @@ package dev.hypha.cli;
 import dev.hypha.cli.internal.alert.AlertGroup;
 import dev.hypha.cli.internal.ca.CaGroup;
 import dev.hypha.cli.internal.cert.CertGroup;
+import dev.hypha.cli.internal.classpath.ClassPathCheck;
 import dev.hypha.cli.internal.console.ConsoleGroup;
 import dev.hypha.cli.internal.coordination.CoordinationGroup;
 import dev.hypha.cli.internal.durable.DurableGroup;

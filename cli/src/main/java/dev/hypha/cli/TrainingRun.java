@@ -1,6 +1,7 @@
 package dev.hypha.cli;
 
 import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -11,14 +12,12 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// Runs a small cluster and the commands that people use first, so that the JVM sees what starts need.
@@ -49,7 +48,7 @@ final class TrainingRun {
                 run(program);
             }
         } finally {
-            delete(folder);
+            NodeFolder.deleteTree(folder);
         }
         System.exit(0);
     }
@@ -136,14 +135,6 @@ final class TrainingRun {
                 new Surroundings(InstantSource.system(), new SecureRandom(), _ -> Optional.empty(), folder, Map.of()),
                 List.of(words));
         return commands.setOut(new PrintWriter(out, true)).execute(words);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 
     /// Waits for the line that says where the node listens.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,8 @@ class HelpPagesTest {
 
         assertEquals(
                 -1,
-                Files.mismatch(Path.of("target/commands.sh"), Path.of("../launcher/commands.sh")),
-                "the commands or their help have changed; run: cp cli/target/commands.sh launcher");
+                Files.mismatch(Path.of("target/commands.sh"), Checkout.file("tools/launcher/commands.sh")),
+                "the commands or their help have changed; run: cp cli/target/commands.sh tools/launcher");
     }
 
     @Test

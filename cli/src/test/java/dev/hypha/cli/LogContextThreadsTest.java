@@ -12,11 +12,13 @@ import dev.hypha.testkit.internal.JvmCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// However a call ends, the threads that it ran on carry nothing of it afterwards.
 @Timeout(60)
+@Tag("process")
 class LogContextThreadsTest {
     private static final NodeId ONE = new NodeId("one");
     private static final NodeId TWO = new NodeId("two");

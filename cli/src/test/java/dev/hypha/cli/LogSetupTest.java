@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How a node that `hypha node` runs in a process of its own writes its log.
 @Timeout(60)
+@Tag("process")
 class LogSetupTest {
     @TempDir
     private Path folder;

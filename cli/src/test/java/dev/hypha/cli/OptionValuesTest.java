@@ -18,15 +18,17 @@ import picocli.CommandLine.ParameterException;
 
 /// Clusters, nodes and jobs may be named as commands are.
 class OptionValuesTest {
-    private static CommandLine all() {
-        return Main.commandLine(new Surroundings(
-                InstantSource.system(), new SecureRandom(), _ -> Optional.empty(), Path.of(""), Map.of()));
+    private static CommandLine commandsFor(List<String> words) {
+        return Main.commandLine(
+                new Surroundings(
+                        InstantSource.system(), new SecureRandom(), _ -> Optional.empty(), Path.of(""), Map.of()),
+                words);
     }
 
     @Test
     void everyOptionOfEveryCommandTakesTheNameOfASubcommand() {
         List<String> refused = new ArrayList<>();
-        int tried = tryAll(all(), List.of(), refused);
+        int tried = tryAll(commandsFor(List.of()), List.of(), refused);
         assertEquals(List.of(), refused);
         assertTrue(tried > 50, () -> "only " + tried + " were tried");
     }
@@ -40,7 +42,7 @@ class OptionValuesTest {
                     words.addAll(List.of(option.longestName(), subcommand));
                     tried++;
                     try {
-                        all().parseArgs(words.toArray(String[]::new));
+                        commandsFor(words).parseArgs(words.toArray(String[]::new));
                     } catch (ParameterException e) {
                         if (String.valueOf(e.getMessage()).startsWith("Expected parameter")) {
                             refused.add(words + ": " + e.getMessage());

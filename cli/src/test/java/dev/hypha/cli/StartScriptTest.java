@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The script `hypha` in a project with a Maven and a JDK that only say what they were asked.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(180)
+@Tag("process")
 class StartScriptTest {
     /// As in bash 3.2: a time-out looks like the end of the input, and takes whole seconds only.
     private static final String READ_OF_BASH_3 = """
@@ -53,7 +56,7 @@ class StartScriptTest {
                         echo training >>"$home/trainings"
                         [ ! -e "$home/broken" ] || exit 1
                         echo cache >"${option#*=}" ;;
-                    dev.hypha.cli.ClassJars)
+                    dev.hypha.cli.internal.classpath.ClassJars)
                         echo "$home/classes.jar"
                         exit ;;
                 esac
@@ -81,11 +84,11 @@ class StartScriptTest {
             Files.writeString(path, file.getValue());
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         }
-        Files.createDirectory(project.resolve("launcher"));
-        Files.copy(Path.of("../hypha"), project.resolve("hypha"));
-        try (Stream<Path> parts = Files.list(Path.of("../launcher"))) {
+        Files.createDirectories(project.resolve("tools/launcher"));
+        Files.copy(Checkout.file("hypha"), project.resolve("hypha"));
+        try (Stream<Path> parts = Files.list(Checkout.file("tools/launcher"))) {
             for (Path part : parts.toList()) {
-                Files.copy(part, project.resolve("launcher").resolve(part.getFileName()));
+                Files.copy(part, project.resolve("tools/launcher").resolve(part.getFileName()));
             }
         }
     }
@@ -165,7 +168,8 @@ class StartScriptTest {
     void theUsersJarsComeLastAndAreNamedForTheCheck() throws IOException, InterruptedException {
         String said = shell("./hypha console --peer x --class-path shop.jar");
 
-        assertTrue(said.contains("-Dhypha.class-path.given=shop.jar -cp " + project), said);
+        assertTrue(said.contains(" -Dhypha.class-path.given=shop.jar "), said);
+        assertTrue(said.contains(" -cp " + project), said);
         assertTrue(said.endsWith(":shop.jar dev.hypha.cli.Main console --peer x\n"), said);
     }
 
@@ -206,12 +210,13 @@ class StartScriptTest {
     @Test
     void aNewGroupHasHelpBeforeTheFirstBuildAndIsStarted() throws IOException, InterruptedException {
         Files.writeString(
-                project.resolve("launcher/commands.sh"), HelpPages.script(TestCommands.groupsWith(new StockGroup())));
+                project.resolve("tools/launcher/commands.sh"),
+                HelpPages.script(TestCommands.groupsWith(new StockGroup())));
 
         assertTrue(shell("./hypha --help").contains("  stock         Counts the shop's $HOME `articles`.\n"));
         assertTrue(shell("./hypha stock --help").contains("Counts one article."));
         assertEquals("stock", completed("st"));
-        assertEquals("--class-path --cluster", completed("node --cl"));
+        assertEquals("--class-path --class-path-first --cluster", completed("node --cl"));
         assertFalse(Files.exists(project.resolve("target")));
 
         String said = shell("./hypha stock count nails");

@@ -1,8 +1,8 @@
 package dev.hypha.guestbook;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cli.Main;
 import dev.hypha.cli.TestCommands;
@@ -29,6 +29,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `hypha node` and `hypha console` get all parts of a library from its jar. They run in processes of their own, which
 /// have that jar and no other class of the tests.
 @Timeout(120)
+@Tag("process")
 class GuestbookTest {
     private static final List<ChildJvm> PROCESSES = new ArrayList<>();
 
@@ -83,19 +85,18 @@ class GuestbookTest {
             post("guestbook", "{\"name\":\"" + name + "\"}");
         }
         assertEquals("{\"title\":\"Visitors\",\"names\":[\"Grace\",\"Edsger\"]}", get("api/v1/guestbook"));
-        assertContains(
-                "hypha_guestbook_signatures_total{hypha_node_name=\"a\"} 3.0", send(HttpRequest.newBuilder(metrics)));
+        assertHas(send(HttpRequest.newBuilder(metrics)), "hypha_guestbook_signatures_total{hypha_node_name=\"a\"} 3.0");
     }
 
     @Test
     void theRightToCallAllFunctionsDoesNotIncludeOneThatDeclaresAnotherPermission() throws Exception {
-        assertContains("may not use the permission administer", post("guestbook/clear", ""));
+        assertHas(post("guestbook/clear", ""), "may not use the permission administer");
     }
 
     @Test
     void theConsoleHasItsScreen() throws Exception {
-        assertContains("\"Guestbook\"", get("api/v1/session"));
-        assertContains("useApi(\"guestbook\")", get("pages/guestbook.js"));
+        assertHas(get("api/v1/session"), "\"Guestbook\"");
+        assertHas(get("pages/guestbook.js"), "useApi(\"guestbook\")");
     }
 
     @Test
@@ -108,15 +109,14 @@ class GuestbookTest {
                 .execute(words);
 
         assertEquals(0, code, said::toString);
-        assertContains("Visitors: ", said.toString());
+        assertHas(said.toString(), "Visitors: ");
     }
 
     @Test
     void withoutTheJarItsKeysAreUnknown() {
         ConfigValues values = new ConfigValues().put("guestbook.title", "Visitors", "the title");
-        assertContains(
-                "HYP-CONF-001",
-                assertThrows(ConfigException.class, () -> values.read(Map.of())).getMessage());
+        assertHas(
+                assertThrows(ConfigException.class, () -> values.read(Map.of())).getMessage(), "HYP-CONF-001");
     }
 
     private static String classPathWithJar() throws Exception {
@@ -170,9 +170,5 @@ class GuestbookTest {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(request.build(), BodyHandlers.ofString()).body().strip();
         }
-    }
-
-    private static void assertContains(String part, String text) {
-        assertTrue(text.contains(part), text);
     }
 }

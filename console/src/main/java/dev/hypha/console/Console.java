@@ -5,10 +5,9 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.spi.ConsolePart;
+import dev.hypha.spi.internal.RequestThreads;
 import java.net.InetAddress;
 import java.net.URI;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /// A running server with the REST API and the web console of one cluster. `docs/console.md` describes both.
 ///
@@ -18,8 +17,10 @@ public final class Console implements AutoCloseable {
     /// The port on which a console listens by default.
     public static final int DEFAULT_PORT = 7100;
 
+    private static final int THREADS_MAX = 64;
+
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final RequestThreads threads = new RequestThreads("hypha-console", THREADS_MAX);
     private final ConsolePart parts;
 
     Console(HttpServer server, HttpHandler handler, ConsolePart parts) {
@@ -53,7 +54,7 @@ public final class Console implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.close();
         parts.close();
     }
 }

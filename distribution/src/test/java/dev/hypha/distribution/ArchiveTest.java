@@ -13,6 +13,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The archive runs outside the checkout, with functions from its folder.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(180)
+@Tag("process")
 class ArchiveTest {
     private static final int MB = 1 << 20;
 

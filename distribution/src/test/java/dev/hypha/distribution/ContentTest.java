@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ class ContentTest {
     void everyScriptOfOthersInTheConsoleHasItsLicence() throws IOException {
         String headings = String.join(" ", matches("==== (.*)", Files.readString(HOME.resolve("licenses/console.txt"))))
                 .toLowerCase(Locale.ROOT);
-        List<Path> scripts = files(Path.of("../console/src/main/resources/dev/hypha/console/web/vendor"), "s");
+        List<Path> scripts = files(Checkout.file("console/src/main/resources/dev/hypha/console/web/vendor"), "s");
         assertTrue(scripts.size() >= 5, scripts::toString);
         for (Path script : scripts) {
             String name = script.getFileName().toString();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a new user does with the archive, on real processes.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(300)
+@Tag("process")
 class FirstStepsTest {
     private static final Path HYPHA = HOME.resolve("bin/hypha");
 
@@ -82,11 +83,16 @@ class FirstStepsTest {
     }
 
     @Test
-    void aConsoleWithoutAnyOfItsJarsIsRefused() throws Exception {
-        Process console = start("console", "--class-path", "shpo.jar");
+    void aNodeStartsWithoutItsJarAndCanHaveAnotherBeforeItsOwn() throws Exception {
+        String first = jar(
+                        "first.jar",
+                        Files.createFile(folder.resolve("a.txt")).getFileName().toString())
+                .toString();
+        Process node =
+                start("node", "--class-path", "shpo.jar", "--class-path-first", first, "--listen", "tcp://127.0.0.1:0");
 
-        assertEquals(2, console.waitFor());
-        awaitOutput(console, "HYP-PATH-001 shpo.jar of the class path does not exist");
+        awaitOutput(node, "HYP-PATH-001 shpo.jar of the class path does not exist.*listens at");
+        assertTrue(node.info().commandLine().orElseThrow().contains(" -cp " + first + ":"));
     }
 
     @Test

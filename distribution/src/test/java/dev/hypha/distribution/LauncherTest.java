@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The archive's `bin/hypha`, with a Java that only says what it was asked.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(180)
+@Tag("process")
 class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
@@ -27,7 +29,7 @@ class LauncherTest {
             for option; do
                 case "$option" in
                     -XX:AOTCacheOutput=*) echo "$*" >>"$home/trainings"; echo cache >"${option#*=}" ;;
-                    dev.hypha.cli.ClassJars) echo "$home/release"; exit ;;
+                    dev.hypha.cli.internal.classpath.ClassJars) echo "$home/release"; exit ;;
                 esac
             done
             echo "java $*"

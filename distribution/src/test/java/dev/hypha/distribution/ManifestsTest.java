@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Compares the parts of each overlay with each other, and with the configuration as a node reads it.
 @ParameterizedClass
 @MethodSource("dev.hypha.distribution.Overlay#names")
+@Tag("process")
 class ManifestsTest {
     private static final String ADDRESS = "127.0.0.9";
     /// For handing over Raft's leadership, leaving, and ending the JVM.

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 @Tag("trial")
+@Tag("process")
 class MemoryTrialTest {
     private static final String IMAGE = "hypha:memory-trial";
     private static final int CLIENTS = 6;

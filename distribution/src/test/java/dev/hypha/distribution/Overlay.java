@@ -1,5 +1,6 @@
 package dev.hypha.distribution;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 
 /// An overlay of `deploy/kubernetes`, as kubectl renders it.
 record Overlay(String text) {
-    static final Path FOLDER = Path.of("../deploy/kubernetes");
+    static final Path FOLDER = Checkout.file("deploy/kubernetes");
     private static final Map<String, Overlay> RENDERED = new HashMap<>();
 
     static List<String> names() throws IOException {

@@ -5,6 +5,7 @@ import static dev.hypha.testkit.coordination.Eventually.await;
 import dev.hypha.ClusterNode;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ final class Pods implements AutoCloseable {
             workload.environment(name, address)
                     .forEach((key, value) -> builder.environment().put(key, Volumes.below(root, value)));
             builder.environment().merge("HYPHA_DISCOVERY", "&" + dns.option(), String::concat);
-            if (!Programs.TRIAL) {
+            if (!Trial.FULL) {
                 builder.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
             }
             pods.put(name, new Pod(name, workload, address, root, builder.start()));

@@ -11,6 +11,7 @@ import dev.hypha.Outcome.Success;
 import dev.hypha.Placement;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.testkit.internal.Trial;
 import dev.hypha.testkit.soak.Books;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 @Tag("trial")
+@Tag("process")
+@Tag("timed")
 class PodsTrialTest {
     private static final List<String> CORE = List.of("hypha-0", "hypha-1", "hypha-2");
 
@@ -44,11 +47,7 @@ class PodsTrialTest {
         try (Pods pods = new Pods("hypha-ca", folder, List.of())) {
             long begun = System.nanoTime();
             try (ClusterRuntime client = form(pods, CORE)) {
-                if (Programs.TRIAL) {
-                    double seconds = (System.nanoTime() - begun) / 1e9;
-                    System.out.printf("trial: formed in %.1f s (limit 30)%n", seconds);
-                    assertTrue(seconds <= 30);
-                }
+                Trial.limit("seconds until the cluster has formed", Trial.secondsSince(begun), 30);
                 try (var _ = new Books(client, folder)) {
                     Pod pod = pods.get("hypha-1");
                     JoinHandle<Integer> running = hold(client, pod);

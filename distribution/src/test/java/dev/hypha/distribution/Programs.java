@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hypha.testkit.internal.Trial;
 import dev.hypha.testkit.soak.Soak;
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.spi.ToolProvider;
 /// Runs other programs, with the built `hypha` on their PATH.
 final class Programs {
     static final Path HOME = Path.of("target/hypha").toAbsolutePath();
-    static final boolean TRIAL = Boolean.getBoolean("hypha.trial");
 
     private Programs() {}
 
@@ -54,7 +54,7 @@ final class Programs {
 
     /// Skips the test if something is missing. A trial fails instead.
     static void need(boolean present, String what) {
-        assertTrue(present || !TRIAL, "this trial needs " + what);
+        assertTrue(present || !Trial.FULL, "this trial needs " + what);
         assumeTrue(present, "this test needs " + what);
     }
 

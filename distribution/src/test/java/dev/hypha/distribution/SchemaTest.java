@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The rendered overlays fit the schemas of Kubernetes and cert-manager.
+@Tag("process")
 class SchemaTest {
     private static final Path CHECKER = Path.of("src/test/schema");
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The component for shares to which `fsGroup` does not apply.
+@Tag("process")
 class WritableDataTest {
     @Test
     void everyWorkerFirstGivesTheShareToItsUser(@TempDir Path folder) throws Exception {

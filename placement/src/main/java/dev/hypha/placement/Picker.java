@@ -33,7 +33,21 @@ public final class Picker {
         if (second >= first) {
             second++;
         }
-        return candidates.load(second) < candidates.load(first) ? second : first;
+        return isLessLoaded(candidates, second, first) ? second : first;
+    }
+
+    /// Compares the loads of two nodes for each of their processors; or as they are, if one does not report those.
+    ///
+    /// @param candidates the nodes
+    /// @param one the index of a node
+    /// @param other the index of another
+    /// @return true if the first has less
+    public static boolean isLessLoaded(Candidates candidates, int one, int other) {
+        int own = candidates.processors(one);
+        int others = candidates.processors(other);
+        return (own == 0 || others == 0)
+                ? candidates.load(one) < candidates.load(other)
+                : candidates.load(one) * others < candidates.load(other) * own;
     }
 
     /// Chooses the least loaded of some nodes. If several have the same load, the first one is chosen; the search
@@ -47,15 +61,10 @@ public final class Picker {
         int size = candidates.size();
         int start = (int) Long.remainderUnsigned(sequence, size);
         int best = -1;
-        long bestLoad = Long.MAX_VALUE;
         for (int i = 0; i < size; i++) {
             int index = start + i < size ? start + i : start + i - size;
-            if (some.test(index)) {
-                long load = candidates.load(index);
-                if (load < bestLoad) {
-                    best = index;
-                    bestLoad = load;
-                }
+            if (some.test(index) && (best < 0 || isLessLoaded(candidates, index, best))) {
+                best = index;
             }
         }
         return best;

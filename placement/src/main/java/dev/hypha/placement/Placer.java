@@ -6,10 +6,14 @@ import dev.hypha.Preference;
 import dev.hypha.Selector;
 import dev.hypha.Taint;
 import dev.hypha.Toleration;
+import dev.hypha.spi.MemorySizes;
+import dev.hypha.spi.NeedResources;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which nodes may run a call, and how suitable each of them is, by the rules of Kubernetes.
@@ -57,11 +61,43 @@ public final class Placer {
 
     private static @Nullable String lacking(NodeInfo node, Rules rules) {
         for (var each : rules.resources().entrySet()) {
-            if (node.resource(each.getKey()) < each.getValue()) {
+            if (!has(node, each.getKey(), each.getValue())) {
                 return each.getKey();
             }
         }
         return null;
+    }
+
+    private static boolean has(NodeInfo node, String resource, long amount) {
+        if (NeedResources.isNeed(resource) && !reportsAmounts(node)) {
+            // Another node is of an earlier release. This one is given as programs see it, and checks needs itself.
+            return node.local();
+        }
+        return NeedResources.isLimit(resource) || node.resource(resource) >= amount;
+    }
+
+    private static boolean reportsAmounts(NodeInfo node) {
+        return node.resource(NeedResources.PROCESSORS) > 0;
+    }
+
+    /// Names all needs that a node cannot meet, so that they can be corrected together.
+    private static String unmetNeeds(NodeInfo node, Rules rules) {
+        Stream<Map.Entry<String, Long>> unmet = rules.resources().entrySet().stream()
+                .filter(each -> NeedResources.isNeed(each.getKey()) && !has(node, each.getKey(), each.getValue()))
+                .sorted(Map.Entry.comparingByKey());
+        return reportsAmounts(node)
+                ? unmet.map(each -> shortage(each.getKey(), node.resource(each.getKey()), each.getValue()))
+                        .collect(Collectors.joining("; and "))
+                : "is of an earlier release, which knows no declared needs, and the call needs "
+                        + unmet.map(each -> NeedResources.text(each.getKey(), each.getValue()))
+                                .collect(Collectors.joining(" and "));
+    }
+
+    private static String shortage(String resource, long present, long needed) {
+        String has = NeedResources.text(resource, present);
+        String needs = NeedResources.text(resource, needed);
+        return "has " + has + " for calls, but the call needs "
+                + (has.equals(needs) ? MemorySizes.text(needed - present) + " more" : needs);
     }
 
     /// Returns the first taint that keeps the call away, or null. A call that names its node bypasses the
@@ -103,6 +139,9 @@ public final class Placer {
                     .collect(Collectors.joining("; and ")));
         }
         @Nullable String resource = lacking(node, rules);
+        if (resource != null && NeedResources.isNeed(resource)) {
+            return Optional.of(unmetNeeds(node, rules));
+        }
         if (resource != null) {
             return Optional.of("has " + node.resource(resource) + " of the resource " + resource + ", "
                     + rules.resources().get(resource) + " are required");

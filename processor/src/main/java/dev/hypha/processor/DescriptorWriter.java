@@ -15,6 +15,7 @@ import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -87,8 +88,18 @@ final class DescriptorWriter {
                 .addCode("/* argumentsPlain= */ $L,\n", traits.argumentsPlain())
                 .addCode("/* argumentsImmutable= */ $L,\n", traits.argumentsImmutable())
                 .addCode("/* resultPlain= */ $L,\n", traits.resultPlain())
-                .addCode("/* resultImmutable= */ $L));\n$<$<$<$<", traits.resultImmutable())
+                .addCode("/* resultImmutable= */ $L)$<$<", traits.resultImmutable())
+                .addCode("$L);\n$<$<", needs())
                 .build();
+    }
+
+    /// The last argument of the constructor. Without needs there is none, so that the code runs on earlier
+    /// releases.
+    private CodeBlock needs() {
+        CodeBlock amounts = function.needs().entrySet().stream()
+                .map(each -> CodeBlock.of("$S, $LL", each.getKey(), each.getValue()))
+                .collect(CodeBlock.joining(", "));
+        return amounts.isEmpty() ? amounts : CodeBlock.of(",\n/* needs= */ $T.of($L)", Map.class, amounts);
     }
 
     private MethodSpec invoke() {

@@ -2,6 +2,7 @@ package dev.hypha.processor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.Element;
@@ -37,6 +38,7 @@ final class FunctionChecker {
     Optional<FunctionModel> check(ExecutableElement method, CompileErrors problems) {
         boolean callable = checkShape(method, problems);
         Declaration declaration = checkDeclaration(method, problems);
+        Map<String, Long> needs = NeedsReader.read(method, declaration.name(), problems);
         if (!callable) {
             return Optional.empty();
         }
@@ -45,7 +47,8 @@ final class FunctionChecker {
                         method,
                         declaration,
                         signature,
-                        signature.traits(declaration, new Plainness(elements, types), new Immutability(types))));
+                        signature.traits(declaration, new Plainness(elements, types), new Immutability(types)),
+                        needs));
     }
 
     private boolean checkShape(ExecutableElement method, CompileErrors problems) {

@@ -2,6 +2,7 @@ package dev.hypha.processor;
 
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionTraits;
+import java.util.Map;
 import java.util.Objects;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -14,7 +15,13 @@ import javax.lang.model.element.TypeElement;
 /// @param declaration the values of its annotation
 /// @param signature the types of parameters and result
 /// @param traits the properties that the runtime uses
-record FunctionModel(ExecutableElement method, Declaration declaration, Signature signature, FunctionTraits traits) {
+/// @param needs the amounts of the resources that stand for its declared needs
+record FunctionModel(
+        ExecutableElement method,
+        Declaration declaration,
+        Signature signature,
+        FunctionTraits traits,
+        Map<String, Long> needs) {
     /// The class that declares it.
     TypeElement owner() {
         return ownerOf(method);

@@ -1,5 +1,8 @@
 package dev.hypha.spi;
 
+import dev.hypha.CallOptions;
+import dev.hypha.Placement;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that a runtime needs to know about a distributed function. The processor generates one constant for
@@ -14,6 +17,7 @@ public abstract class FunctionDescriptor<A, R> {
     private final String name;
     private final String signature;
     private final FunctionTraits traits;
+    private final CallOptions callOptions;
 
     /// For generated code.
     ///
@@ -23,10 +27,33 @@ public abstract class FunctionDescriptor<A, R> {
     ///     `(java.lang.String,int)java.util.Map<java.lang.String,java.lang.Long>`
     /// @param traits what the function declares, and what the processor found out
     protected FunctionDescriptor(long id, String name, String signature, FunctionTraits traits) {
+        this(id, name, signature, traits, Map.of());
+    }
+
+    /// For the generated code of a function that declares needs.
+    ///
+    /// @param id the stable id
+    /// @param name the name that identifies it on all nodes
+    /// @param signature parameter types and result
+    /// @param traits what the function declares, and what the processor found out
+    /// @param needs the amounts of the resources that stand for its needs
+    protected FunctionDescriptor(
+            long id, String name, String signature, FunctionTraits traits, Map<String, Long> needs) {
         this.id = id;
         this.name = name;
         this.signature = signature;
         this.traits = traits;
+        this.callOptions = needs.isEmpty() ? CallOptions.DEFAULT : requiring(needs);
+    }
+
+    private static CallOptions requiring(Map<String, Long> needs) {
+        Placement placement = Placement.ANY;
+        for (var each : needs.entrySet()) {
+            placement = placement.requiring(each.getKey(), each.getValue());
+        }
+        CallOptions rest = CallOptions.DEFAULT;
+        return new CallOptions(
+                placement, rest.timeout(), rest.retry(), rest.priority(), rest.idempotencyKey(), rest.resumedFrom());
     }
 
     /// The stable id of a function: the 64-bit FNV-1a hash of the UTF-8 bytes of `name`, a space,
@@ -113,6 +140,13 @@ public abstract class FunctionDescriptor<A, R> {
     /// @return the traits
     public final FunctionTraits traits() {
         return traits;
+    }
+
+    /// The options with which its calls begin. Their placement requires what the function declares to need.
+    ///
+    /// @return [CallOptions#DEFAULT] itself if it declares no needs
+    public final CallOptions callOptions() {
+        return callOptions;
     }
 
     /// Name and signature.

@@ -2,6 +2,7 @@ package dev.hypha.spi;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ public interface NodeReadings {
     /// @return their number, without those that wait for other calls
     int running();
 
-    /// The calls that wait for a slot on this node.
+    /// The calls that wait for a slot, a processor or resources on this node.
     ///
     /// @return their number
     int queued();
@@ -63,6 +64,48 @@ public interface NodeReadings {
     ///
     /// @return their number
     int concurrency();
+
+    /// The processors that the node has for calls.
+    ///
+    /// @return their number; 0 for a client
+    default int processors() {
+        return 0;
+    }
+
+    /// The calls that compute for long enough to be noticed.
+    ///
+    /// @return their number, without abandoned ones
+    default int computing() {
+        return 0;
+    }
+
+    /// The calls that wait for a processor.
+    ///
+    /// @return their number, which is part of [#queued]
+    default int waitingForProcessor() {
+        return 0;
+    }
+
+    /// The processor time that the calls need which wait for a processor.
+    ///
+    /// @return an estimate from earlier calls of their functions
+    default Duration waitingWork() {
+        return Duration.ZERO;
+    }
+
+    /// The calls that have ended for their callers, but whose functions still compute.
+    ///
+    /// @return their numbers, by the name of the function
+    default Map<String, Long> abandoned() {
+        return Map.of();
+    }
+
+    /// Whether abandoned calls hold all processors.
+    ///
+    /// @return true while the node is not ready for that reason
+    default boolean stuck() {
+        return false;
+    }
 
     /// The nodes that this one knows, including itself.
     ///

@@ -40,5 +40,13 @@ public interface PlacementStrategy {
         /// @param index from 0
         /// @return the count
         long load(int index);
+
+        /// The number of processors of a candidate.
+        ///
+        /// @param index from 0
+        /// @return 0 if it is not known, as for a node of an earlier release
+        default int processors(int index) {
+            return 0;
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsOptions;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -167,6 +168,7 @@ public record ClusterConfig(
     public record Observing(Map<String, String> settings) {
         private static final Set<String> OF_THE_PROGRAM = Set.of(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
+                ConfigKey.EXIT_WHEN_STUCK_FOR.text(),
                 ConfigKey.REPLICA.text(),
                 ConfigKey.NODE_SETUPS.text(),
                 ConfigKey.LOG_CONTEXT_KEYS.text(),
@@ -215,6 +217,12 @@ public record ClusterConfig(
     /// @return the value of `close-on-shutdown`
     public boolean closeOnShutdown() {
         return observation.settings().containsKey(ConfigKey.CLOSE_ON_SHUTDOWN.text());
+    }
+
+    /// The value of `exit-when-stuck-for`; empty for `never`.
+    Optional<Duration> exitWhenStuckFor() {
+        return Optional.ofNullable(observation.settings().get(ConfigKey.EXIT_WHEN_STUCK_FOR.text()))
+                .map(Durations::parse);
     }
 
     /// Whether a node that is part of a program is set up by the [dev.hypha.spi.NodeSetup]s on the class path.

@@ -82,6 +82,7 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
     private final CompletableFuture<DrainReport> left = new CompletableFuture<>();
     private final AtomicBoolean leaving = new AtomicBoolean();
     private volatile @Nullable ClosingHook hook;
+    private volatile @Nullable StuckExit stuckExit;
 
     ClusterRuntime(
             Node node,
@@ -294,6 +295,17 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
     }
 
     // ---- the end
+
+    void exitWhenStuckFor(Duration time) {
+        StuckExit exit = new StuckExit(this, time);
+        stuckExit = exit;
+        exit.start();
+    }
+
+    boolean exitsAsStuck() {
+        @Nullable StuckExit exit = stuckExit;
+        return exit != null && exit.hasBegun();
+    }
 
     void closeOnShutdown() {
         ClosingHook closing = ClosingHook.of(self().id().name(), () -> {

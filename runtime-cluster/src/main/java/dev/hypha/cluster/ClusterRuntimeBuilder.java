@@ -353,6 +353,20 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Drains a worker, and ends the whole process with the status 4, when abandoned calls have held all its
+    /// processors for some time. Use it where something restarts the process. Without it, such a
+    /// worker is not ready until those functions return.
+    ///
+    /// @param time how long the functions may still take
+    /// @return this
+    public ClusterRuntimeBuilder exitWhenStuckFor(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the time before the exit must not be negative, was " + time);
+        }
+        settings.exitWhenStuckFor = Optional.of(time);
+        return this;
+    }
+
     /// Sets the tuning options of the node.
     ///
     /// @param tuning the options, [NodeOptions#DEFAULT] by default

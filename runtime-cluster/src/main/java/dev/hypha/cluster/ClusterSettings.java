@@ -74,6 +74,7 @@ final class ClusterSettings {
 
     boolean insecure;
     boolean closeOnShutdown;
+    Optional<Duration> exitWhenStuckFor = Optional.empty();
 
     @Nullable
     Supplier<? extends SecurityProvider> security;
@@ -143,6 +144,7 @@ final class ClusterSettings {
         clusterSize(config.fencing().clusterSize());
         insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
+        exitWhenStuckFor = config.exitWhenStuckFor().or(() -> exitWhenStuckFor);
         logContextKeys.addAll(config.logContextKeys());
         config.settings().forEach(setups::setting);
         if (config.nodeSetups()) {

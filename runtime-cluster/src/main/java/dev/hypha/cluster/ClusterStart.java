@@ -144,6 +144,9 @@ record ClusterStart(
             prepared.close();
             throw e;
         }
+        if (!settings.client) {
+            settings.exitWhenStuckFor.ifPresent(runtime::exitWhenStuckFor);
+        }
         if (settings.closeOnShutdown) {
             runtime.closeOnShutdown();
         }

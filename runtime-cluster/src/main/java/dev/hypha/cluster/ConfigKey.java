@@ -34,6 +34,7 @@ enum ConfigKey {
     PLACEMENT_TIMEOUT("placement-timeout", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.placementTimeout())),
     DRAIN_TIMEOUT("drain-timeout", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.drainTimeout())),
     CLOSE_ON_SHUTDOWN("close-on-shutdown", Kind.FLAG, "false"),
+    EXIT_WHEN_STUCK_FOR("exit-when-stuck-for", Kind.TEXT, "never"),
     NODE_SETUPS("node-setups", Kind.FLAG, "false"),
     SETTINGS("settings", Kind.MAP, ""),
     CONNECT_TIMEOUT("connect-timeout", Kind.DURATION, Durations.text(ClusterRuntimeBuilder.DEFAULT_CONNECT_TIMEOUT)),

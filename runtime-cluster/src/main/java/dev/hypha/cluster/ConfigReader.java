@@ -17,6 +17,8 @@ import dev.hypha.discovery.DiscoverySpec;
 import dev.hypha.discovery.DiscoverySpecException;
 import dev.hypha.local.LocalTransport;
 import dev.hypha.security.policy.PolicyAuthorizer;
+import dev.hypha.spi.MemorySizes;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.transport.Endpoint;
 import java.time.Duration;
@@ -93,19 +95,22 @@ final class ConfigReader {
     private Map<String, Long> resources() {
         Map<String, Long> resources = new LinkedHashMap<>();
         settings.named(ConfigKey.RESOURCES.declared()).forEach((name, setting) -> {
+            boolean isMemory = name.equals(NeedResources.MEMORY);
             try {
-                long amount = Long.parseLong(setting.single().replace("_", ""));
+                String text = setting.single().replace("_", "");
+                long amount = isMemory && !text.matches("\\d+") ? MemorySizes.parse(text) : Long.parseLong(text);
                 if (amount >= 0) {
                     resources.put(name, amount);
                     return;
                 }
-            } catch (NumberFormatException e) {
+            } catch (IllegalArgumentException e) {
                 // the check below reports the problem
             }
             settings.problem(
                     "002",
                     setting.place(),
-                    "must give " + name + " as a whole number of at least 0, was '" + setting.single() + "'");
+                    "must give " + name + (isMemory ? " as a size such as 2GB" : " as a whole number of at least 0")
+                            + ", was '" + setting.single() + "'");
         });
         return resources;
     }
@@ -179,6 +184,8 @@ final class ConfigReader {
                 said.put(key.text(), "true");
             }
         }
+        value(ConfigKey.EXIT_WHEN_STUCK_FOR, "never, or a duration such as 30s or 2m", ConfigReader::durationOrNever)
+                .ifPresent(time -> said.put(ConfigKey.EXIT_WHEN_STUCK_FOR.text(), time.toString()));
         optional(ConfigKey.APPLICATION_VERSION, "a text", text -> text)
                 .filter(text -> !text.isEmpty())
                 .ifPresent(text -> said.put(ConfigKey.APPLICATION_VERSION.text(), text));
@@ -191,6 +198,17 @@ final class ConfigReader {
         said.putAll(CoordinationReader.read(settings));
         said.putAll(SectionReader.readAll(settings));
         return new Observing(said);
+    }
+
+    private static Optional<Duration> durationOrNever(String text) {
+        if (Typed.word(text).equals("never")) {
+            return Optional.empty();
+        }
+        Duration time = Durations.parse(text);
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("negative");
+        }
+        return Optional.of(time);
     }
 
     private static String metricsAddress(String text) {

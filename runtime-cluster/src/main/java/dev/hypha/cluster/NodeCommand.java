@@ -51,7 +51,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static final int DRAINED = 0;
     private static final int NOT_STARTED = 1;
     private static final int CALLS_LOST = 3;
-    private static final int BROKEN = 4;
+    static final int BROKEN = 4;
     private static final String METRICS_LISTEN = "127.0.0.1:0";
 
     private static final String NO_FUNCTIONS = """
@@ -198,6 +198,9 @@ public final class NodeCommand implements Callable<Integer> {
         DrainReport report = leftByItself(runtime); // a signal runs the shutdown hook instead
         if (!signalled) {
             say("node " + runtime.self().id() + " was drained and has left: " + report.summary());
+        }
+        if (runtime.exitsAsStuck()) {
+            return BROKEN;
         }
         return report.clean() ? DRAINED : CALLS_LOST;
     }

@@ -15,7 +15,10 @@ import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.NodeTimeline;
 import dev.hypha.core.NodeTotals;
+import dev.hypha.core.ProcessorLoad;
+import dev.hypha.core.ProcessorUse;
 import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskEventPage;
 import dev.hypha.core.TaskPage;
@@ -25,6 +28,7 @@ import dev.hypha.core.TaskReasons;
 import dev.hypha.core.TaskReport;
 import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
+import dev.hypha.core.TimelineQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,6 +218,24 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.totals", idempotent = true)
     NodeTotals totals() {
         return started().inspection().totals();
+    }
+
+    /// Returns how the node's calls use its processors.
+    @DistributedFunction(name = "dev.hypha.cluster.processors", idempotent = true)
+    ProcessorLoad processors() {
+        return started().inspection().processors();
+    }
+
+    /// Returns whether some tasks compute, wait by themselves, or wait for a processor.
+    @DistributedFunction(name = "dev.hypha.cluster.processor-uses", idempotent = true)
+    Map<TaskId, ProcessorUse> processorUses(List<TaskId> ids) {
+        return started().inspection().processorUses(ids);
+    }
+
+    /// Returns when calls ran on the node.
+    @DistributedFunction(name = "dev.hypha.cluster.timeline", idempotent = true)
+    NodeTimeline timeline(TimelineQuery query) {
+        return started().inspection().timeline(query);
     }
 
     /// Returns ended tasks that the node remembers.

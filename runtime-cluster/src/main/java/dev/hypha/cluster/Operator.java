@@ -22,7 +22,10 @@ import dev.hypha.core.NamedTask;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.NodeTimeline;
 import dev.hypha.core.NodeTotals;
+import dev.hypha.core.ProcessorLoad;
+import dev.hypha.core.ProcessorUse;
 import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskPage;
 import dev.hypha.core.TaskPast;
@@ -31,6 +34,7 @@ import dev.hypha.core.TaskReasons;
 import dev.hypha.core.TaskReport;
 import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
+import dev.hypha.core.TimelineQuery;
 import dev.hypha.security.Identity;
 import java.time.Duration;
 import java.util.Collection;
@@ -301,6 +305,35 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<NodeTotals> totals() throws InterruptedException {
         return ask(OperationsCalls.totals(), workers()).withoutOlder();
+    }
+
+    /// Returns how the calls of all nodes use their processors. It needs the permission `read-state`.
+    ///
+    /// @return the answers, without the nodes of older versions
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<ProcessorLoad> processors() throws InterruptedException {
+        return ask(OperationsCalls.processors(), workers()).withoutOlder();
+    }
+
+    /// Returns whether some tasks compute, wait by themselves, or wait for a processor. It needs the permission
+    /// `read-state`.
+    ///
+    /// @param ids the tasks
+    /// @return for each node, its tasks that do one of these; nodes of older versions are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<Map<TaskId, ProcessorUse>> processorUses(Collection<TaskId> ids) throws InterruptedException {
+        return ask(OperationsCalls.processorUses(List.copyOf(ids)), ids.isEmpty() ? List.of() : workers())
+                .withoutOlder();
+    }
+
+    /// Returns when calls ran on each node. It needs the permission `read-state`.
+    ///
+    /// @param query selects the calls
+    /// @return the answers, also of nodes that ran none
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<NodeTimeline> timeline(TimelineQuery query) throws InterruptedException {
+        return ask(OperationsCalls.timeline(query), workers())
+                .explainingOlder("its version reports no timeline; upgrade it");
     }
 
     /// Returns the ended tasks that the nodes remember. It needs the permission `read-state`.

@@ -6,6 +6,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.core.TaskEventFilter;
 import dev.hypha.core.TaskEventPage;
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.NodeLog;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -46,29 +47,31 @@ public final class TaskSubscription implements AutoCloseable {
             var unusedOutcome = reader.request.outcome();
         }
         // A platform thread, so that the listener is not behind functions that only compute.
-        Thread.ofPlatform().daemon().name("hypha-task-events").start(subscription::run);
+        new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-task-events"), subscription::read).start();
         return subscription;
     }
 
-    private void run() {
+    private Duration read() throws InterruptedException {
         try {
-            while (!isClosed) {
-                Set<NodeId> workers = operator.presentWorkers();
-                for (NodeId worker : workers) {
-                    if (!readers.containsKey(worker)) {
-                        readers.put(worker, new Reader(worker));
-                        gap(worker, OptionalLong.empty(), "it has joined, and may have run tasks before it was asked");
-                    }
-                }
-                boolean wasBusy = false;
-                for (Reader reader : List.copyOf(readers.values())) {
-                    wasBusy |= reader.proceed(workers.contains(reader.node));
-                }
-                Thread.sleep(wasBusy ? Duration.ofMillis(1) : PAUSE);
+            if (isClosed) {
+                readers.keySet().forEach(worker -> operator.send(OperationsCalls.endTaskEvents(id), worker));
+                return BackgroundLoop.END;
             }
-            readers.keySet().forEach(worker -> operator.send(OperationsCalls.endTaskEvents(id), worker));
-        } catch (InterruptedException | IllegalStateException e) {
+            Set<NodeId> workers = operator.presentWorkers();
+            for (NodeId worker : workers) {
+                if (!readers.containsKey(worker)) {
+                    readers.put(worker, new Reader(worker));
+                    gap(worker, OptionalLong.empty(), "it has joined, and may have run tasks before it was asked");
+                }
+            }
+            boolean wasBusy = false;
+            for (Reader reader : List.copyOf(readers.values())) {
+                wasBusy |= reader.proceed(workers.contains(reader.node));
+            }
+            return wasBusy ? Duration.ofMillis(1) : PAUSE;
+        } catch (IllegalStateException e) {
             LOG.debug("a subscription ends with its runtime", e);
+            return BackgroundLoop.END;
         }
     }
 

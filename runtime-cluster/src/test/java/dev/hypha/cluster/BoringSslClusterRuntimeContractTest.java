@@ -5,8 +5,10 @@ import dev.hypha.testkit.ClusterFixture;
 import dev.hypha.testkit.FixtureSpec;
 import dev.hypha.testkit.RuntimeContract;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 
 /// A cluster has the same behaviour over mutual TLS by BoringSSL, if its library is available.
+@Tag("large")
 final class BoringSslClusterRuntimeContractTest extends RuntimeContract {
     private final TestCertificates certificates = new TestCertificates("contract");
 

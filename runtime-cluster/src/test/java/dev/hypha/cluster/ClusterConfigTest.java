@@ -21,6 +21,7 @@ import dev.hypha.security.join.Enrolment;
 import dev.hypha.security.policy.PolicyAuthorizer;
 import dev.hypha.security.tls.CredentialPaths;
 import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -303,7 +304,7 @@ class ClusterConfigTest {
     @ParameterizedTest
     @MethodSource("dev.hypha.cluster.ConfigKeys#all")
     void documentListsEveryKey(DeclaredKey key) throws IOException {
-        String row = Files.readAllLines(Path.of("..", "docs", "configuration.md")).stream()
+        String row = Files.readAllLines(Checkout.file("docs/configuration.md")).stream()
                 .filter(line -> line.startsWith("| `" + key.text() + "` |"))
                 .findAny()
                 .orElseThrow(() -> new AssertionError("docs/configuration.md has no row for " + key.text()));

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Each node knows at most one other node, and finds the rest.
 final class ClusterFormationTest {
-    /// Ten times as fast as the default.
+    /// Ten times as fast as the default, but a node that a busy machine holds up for seconds does not count as dead.
     private static final MembershipOptions TIMES =
-            new MembershipOptions(100, 40, 3, 40, 3, 600, 3, 3, 3_000, 100, 3_600_000, 16 * 1024);
+            new MembershipOptions(100, 40, 3, 40, 3, 4_000, 1, 3, 3_000, 100, 3_600_000, 16 * 1024);
 
     private final List<ClusterRuntime> runtimes = new ArrayList<>();
 

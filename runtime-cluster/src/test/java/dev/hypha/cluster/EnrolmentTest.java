@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class EnrolmentTest {
     }
 
     @Test
+    @Tag("process")
     void aNodeJoinsByATokenAndRenewsItsCertificateWhileItRuns() throws IOException, InterruptedException {
         Path secret = folder.resolve("token");
         PemFiles.writeSecret(secret, token(SpiffeId.node("shop", "worker"), CertificateSpec.LIFETIME_MIN) + "\n");

@@ -35,6 +35,14 @@ final class Harmful {
         System.exit(1);
     }
 
+    @DistributedFunction
+    static void neverEnd() {
+        TaskContext.current().report(new Progress(1, 2, ""));
+        while (true) {
+            Thread.onSpinWait();
+        }
+    }
+
     /// Logs more than a pipe holds.
     @DistributedFunction
     static void flood() {

@@ -15,11 +15,13 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What a function can do to the whole process of a worker, which only a separate JVM can show.
 @Timeout(120)
+@Tag("process")
 class HarmfulFunctionsTest {
     private static final Placement WORKER = Placement.onNode(new NodeId("worker"));
 

@@ -11,6 +11,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.NodeOptions;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -21,12 +22,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Workers in separate JVMs, over TCP.
 @Timeout(120)
+@Tag("process")
 class NodeMainTest {
     @TempDir
     private Path directory;
@@ -39,7 +42,10 @@ class NodeMainTest {
     }
 
     private static ClusterRuntime client(ChildJvm... workers) {
-        ClusterRuntimeBuilder builder = ClusterRuntime.builder().cluster("test").client();
+        ClusterRuntimeBuilder builder = ClusterRuntime.builder()
+                .cluster("test")
+                .client()
+                .options(NodeOptions.DEFAULT.withPlacementTimeout(Duration.ofMinutes(1))); // a JVM may start slowly
         for (ChildJvm each : workers) {
             builder.peers(each.endpoint());
         }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,16 +54,19 @@ class NodeSetupTest {
     }
 
     @Test
+    @Tag("process")
     void aStockNodeKeepsItsObjectsUntilTheLastCallHasEnded() throws IOException, InterruptedException {
         assertEquals(0, exitCodeOf(NodeMain.class, "", ChildJvm::terminate));
     }
 
     @Test
+    @Tag("process")
     void soItDoesAfterCtrlC() throws IOException, InterruptedException {
         assertEquals(0, exitCodeOf(NodeMain.class, "", node -> node.signal("INT")));
     }
 
     @Test
+    @Tag("process")
     void soDoesANodeWithinAProgram() throws IOException, InterruptedException {
         assertEquals(
                 143,
@@ -101,6 +105,7 @@ class NodeSetupTest {
     }
 
     @Test
+    @Tag("process")
     void aStockNodeThatCannotBeSetUpSaysWhoseFaultItIs() throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("jar/META-INF/services/" + NodeSetup.class.getName()), "shop.Gone # was renamed\n");

@@ -2,6 +2,7 @@ package dev.hypha.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.SourceFiles;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ class OneLogTest {
     private Path directory;
 
     @Test
+    @Tag("process")
     void whatTheTransportSaysIsInTheLogOfTheProgram() throws IOException, InterruptedException {
         Path config = Files.writeString(
                 directory.resolve("node.yaml"), "cluster: test\nnode: worker\nlisten: tcp://127.0.0.1:0\n");
@@ -41,7 +44,7 @@ class OneLogTest {
     @Test
     void nothingLogsByAnotherWay() throws IOException {
         List<String> others;
-        try (Stream<Path> files = SourceFiles.below(Path.of(".."))
+        try (Stream<Path> files = SourceFiles.below(Checkout.root())
                 .filter(file -> file.toString().endsWith(".java")
                         && file.toString().replace('\\', '/').contains("/src/main/java/dev/hypha/"))) {
             others = files.filter(OneLogTest::logsByTheJdk).map(Path::toString).toList();

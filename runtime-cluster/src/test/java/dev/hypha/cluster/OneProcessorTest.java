@@ -7,11 +7,13 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A node with a single processor answers while a function computes there.
 @Timeout(120)
+@Tag("process")
 class OneProcessorTest {
     private static final int CALLS = 100;
 

@@ -7,7 +7,8 @@ import dev.hypha.testkit.RuntimeContract;
 import org.junit.jupiter.api.Tag;
 
 /// A cluster has the same behaviour over mutual TLS by the JDK.
-@Tag("long")
+
+@Tag("large")
 final class TlsClusterRuntimeContractTest extends RuntimeContract {
     private final TestCertificates certificates = new TestCertificates("contract");
 

@@ -60,6 +60,14 @@ class TypedConfigTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2GB", "2048 MB", "2147483648"})
+    void theMemoryOfANodeIsASize(String size) throws IOException {
+        ClusterConfig config = load("a.yaml", "resources: {hypha.memory: " + size + "}\n", StandardCharsets.UTF_8);
+
+        assertEquals(Map.of("hypha.memory", 2L << 30), config.identity().resources());
+    }
+
     @Test
     void latin1IsReadAsPropertiesAndNamedInYaml() throws IOException {
         assertEquals(
@@ -274,7 +282,7 @@ class TypedConfigTest {
         String text = "cluster:\tshop\t# " + "\uD83D\uDE80 ".repeat(2000);
         assertEquals(
                 "shop", load("a.yaml", text, StandardCharsets.UTF_8).identity().cluster());
-        assertTrue(problem("a.yaml", "cluster: !env NAME").startsWith("HYP-CONF-002 a.yaml, line 1 has '!env'"));
+        assertTrue(problem("a.yaml", "cluster: !env").startsWith("HYP-CONF-002 a.yaml, line 1 has '!env'"));
         assertTrue(problem("a.yaml", "peers: " + "[".repeat(20_000)).contains("nested too deeply"));
     }
 }

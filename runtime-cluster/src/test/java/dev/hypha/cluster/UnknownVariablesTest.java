@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class UnknownVariablesTest {
     }
 
     @Test
+    @Tag("process")
     void aNodeWarnsOnceAndStarts() throws IOException, InterruptedException {
         warnsOnceBefore(
                 "node ",
@@ -103,6 +105,7 @@ class UnknownVariablesTest {
     }
 
     @Test
+    @Tag("process")
     void soDoesAProgramThatOpensAFile() throws IOException, InterruptedException {
         Path config = Files.writeString(directory.resolve("local.yaml"), "mode: local\n");
         Tasks.open(directory);

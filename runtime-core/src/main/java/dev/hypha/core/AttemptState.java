@@ -100,6 +100,11 @@ abstract class AttemptState<R> extends Handle<R> implements IdRing.Entry {
         stage = SENT;
     }
 
+    /// Whether the attempt goes to another node, and has not been written.
+    final boolean isUnwritten() {
+        return callId == 0 && target instanceof CallerLink;
+    }
+
     /// Records that the attempt is written with this id.
     final void sentAs(long id) {
         callId = id;
@@ -123,6 +128,13 @@ abstract class AttemptState<R> extends Handle<R> implements IdRing.Entry {
     /// @return whether the call waits there
     final boolean queuedThere() {
         return STAGE.compareAndSet(this, SENT, QUEUED);
+    }
+
+    /// Records that the call waits for a processor at the callee, which returns any PROCEED that it has received.
+    ///
+    /// @return whether the call waits there
+    final boolean queuedAgainThere() {
+        return queuedThere() || STAGE.compareAndSet(this, STARTED, QUEUED);
     }
 
     /// Records that the callee starts the call, or has already started it.

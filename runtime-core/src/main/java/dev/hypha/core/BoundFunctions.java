@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.DeclaredFunction;
@@ -153,6 +154,7 @@ final class BoundFunctions {
         private final Permission permission;
         private final boolean needsSlot;
         private final boolean operation;
+        private final FunctionProfile profile;
         private final @Nullable Object receiver;
         private final long slowNanos;
         private volatile boolean inline;
@@ -172,6 +174,7 @@ final class BoundFunctions {
             this.permission = Permission.valueOf(declared.permission().name());
             this.needsSlot = declared.needsSlot();
             this.operation = RuntimeLibrary.isOperation(declared);
+            this.profile = new FunctionProfile(!needsSlot || FunctionInfo.isInternal(descriptor.name()));
             this.receiver = receiver;
             this.slowNanos = slowNanos;
             this.inline = descriptor.traits().nonBlocking()
@@ -201,6 +204,10 @@ final class BoundFunctions {
         /// Whether it is one of the runtime's own functions, with which operators inspect or control a node.
         boolean isOperation() {
             return operation;
+        }
+
+        FunctionProfile profile() {
+            return profile;
         }
 
         /// Whether its calls count towards the node's concurrency.

@@ -22,6 +22,7 @@ final class Callee {
     private final UnitOffers units;
     private volatile FactsFrame facts;
     private volatile Abilities abilities;
+    private volatile boolean stuck;
 
     Callee(NodeParts node, PeerInfo peer) {
         this.node = node;
@@ -58,6 +59,15 @@ final class Callee {
     /// Whether the node reports when it has room again, and gives calls back on request.
     boolean reportsRoom() {
         return (peer.features() & Features.OFFERS) != 0;
+    }
+
+    /// Whether abandoned calls hold all processors of the node.
+    boolean isStuck() {
+        return stuck;
+    }
+
+    void reportedStuck(boolean now) {
+        stuck = now;
     }
 
     void reported(FactsFrame said) {

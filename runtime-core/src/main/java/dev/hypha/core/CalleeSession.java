@@ -8,6 +8,7 @@ import dev.hypha.core.internal.frames.CallNumbers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.FactsFrame;
+import dev.hypha.core.internal.frames.FlushFrame;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,18 @@ import org.jspecify.annotations.Nullable;
 final class CalleeSession implements FrameHandler {
     /// Flag of STARTED: the callee does not run the call until it receives PROCEED.
     static final int STARTED_AWAITS_PROCEED = 1;
+
+    /// Flag of QUEUED: the call waits for a processor. It has not started, even if it has received a PROCEED.
+    static final int QUEUED_FOR_PROCESSOR = 1;
+
+    /// Flag of ROOM: a processor is idle.
+    static final int ROOM_PROCESSOR = 1;
+
+    /// Flag of ROOM: abandoned calls hold all processors.
+    static final int ROOM_STUCK = 1 << 1;
+
+    /// Flag of ROOM: they do so no longer.
+    static final int ROOM_RECOVERED = 1 << 2;
 
     /// Flag of CANCEL: the caller takes the call back if it has not started, to run it elsewhere. A running call
     /// continues.
@@ -78,6 +92,7 @@ final class CalleeSession implements FrameHandler {
     private final ReadBatch batch;
 
     private volatile boolean closed;
+    private volatile boolean mustFlush;
     /// The required resources of queued calls for which no ROOM was sent yet. Unused if the caller does not know
     /// ROOM.
     private final Set<Map<String, Long>> waited = ConcurrentHashMap.newKeySet();
@@ -364,6 +379,25 @@ final class CalleeSession implements FrameHandler {
         connection.send(new RoomFrame(resources));
     }
 
+    void offerProcessor() {
+        tellRoom(ROOM_PROCESSOR);
+    }
+
+    /// Reports whether the node is stuck; again if that has changed meanwhile, as two reports may overtake each other.
+    void tellStuck() {
+        boolean stuck;
+        do {
+            stuck = node.executions().processors().isStuck();
+            tellRoom(stuck ? ROOM_STUCK : ROOM_RECOVERED);
+        } while (stuck != node.executions().processors().isStuck());
+    }
+
+    private void tellRoom(int flag) {
+        if (knows(Features.PROCESSORS)) {
+            connection.send(new ControlFrame(FrameType.ROOM, flag, 0));
+        }
+    }
+
     void ended(RemoteExecution execution) {
         executions.remove(execution.callId(), execution);
         if (closed) {
@@ -386,6 +420,20 @@ final class CalleeSession implements FrameHandler {
 
     void tellNews() {
         news.tell(executions);
+        if (mustFlush) {
+            flush();
+        }
+    }
+
+    /// Writes the frames that wait for another one.
+    void flush() {
+        mustFlush = false;
+        connection.send(new FlushFrame());
+    }
+
+    /// Lets the next tick do that.
+    void flushSoon() {
+        mustFlush = true;
     }
 
     CallNews news() {
@@ -394,6 +442,13 @@ final class CalleeSession implements FrameHandler {
 
     List<RemoteExecution> executions() {
         return executions.all();
+    }
+
+    void forEach(Consumer<Execution> visitor) {
+        boolean unusedAll = executions.look(each -> {
+            visitor.accept(each);
+            return true;
+        });
     }
 
     Stream<Avoidance> avoidances() {

@@ -26,6 +26,7 @@ import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.IncomingFrame;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.OutgoingFrame;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -50,6 +51,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private final IdRing<SpawnedCall<?>> calls = new IdRing<>();
     private final ChannelOutlets outlets = new ChannelOutlets();
     private long lastCallId;
+
+    /// The number of calls that were placed here, whether or not they are written yet.
+    private final AtomicLong placedCalls = new AtomicLong();
     /// The number of calls that have ended. Only the event loop changes it.
     private volatile long endedCalls;
 
@@ -179,7 +183,17 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     /// The approximate number of outstanding calls: both counters change while they are read.
     long outstanding() {
-        return lastCallId - endedCalls;
+        return placedCalls.get() - endedCalls;
+    }
+
+    /// Counts a call from now on, because a loop places many before the first is written.
+    void placed() {
+        placedCalls.incrementAndGet();
+    }
+
+    /// Stops counting a call that is not written after all.
+    void notSent() {
+        placedCalls.decrementAndGet();
     }
 
     // ---- called while writing, by the thread that has the right to write
@@ -207,12 +221,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     public void onFrame(IncomingFrame frame) {
         switch (frame.type()) {
             case FrameType.OUTCOME -> onOutcome(frame);
-            case FrameType.QUEUED -> {
-                @Nullable SpawnedCall<?> call = calls.get(frame.id());
-                if (call != null && call.queuedThere()) {
-                    node.peers().moves().queuedThere(call, this);
-                }
-            }
+            case FrameType.QUEUED -> onQueued(frame);
             case FrameType.STARTED -> onStarted(frame);
             case FrameType.PROGRESS -> {
                 @Nullable SpawnedCall<?> call = calls.get(frame.id());
@@ -250,12 +259,35 @@ final class CallerLink implements ChannelLink, FrameHandler {
                     node.peers().changed();
                 }
             }
-            case FrameType.ROOM -> {
-                callee.rooms().of(RoomFrame.read(frame.body()).resources()).freed();
-                node.peers().moves().lookSoon();
-            }
+            case FrameType.ROOM -> onRoom(frame);
             case FrameType.CHANNEL_CREDIT, FrameType.CHANNEL_CLOSE -> outlets.onFrame(frame);
             default -> throw new WireException("HYP-WIRE-001 a callee must not send frames of type " + frame.type());
+        }
+    }
+
+    private void onQueued(IncomingFrame frame) {
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call == null) {
+            return;
+        }
+        if ((frame.flags() & CalleeSession.QUEUED_FOR_PROCESSOR) == 0) {
+            if (call.queuedThere()) {
+                node.peers().moves().queuedThere(call, this);
+            }
+        } else if (call.queuedAgainThere()) {
+            node.balancing().queued(call, this);
+        }
+    }
+
+    private void onRoom(IncomingFrame frame) {
+        if ((frame.flags() & CalleeSession.ROOM_PROCESSOR) != 0) {
+            node.balancing().idle(this);
+        } else if ((frame.flags() & (CalleeSession.ROOM_STUCK | CalleeSession.ROOM_RECOVERED)) != 0) {
+            callee.reportedStuck((frame.flags() & CalleeSession.ROOM_STUCK) != 0);
+            node.peers().changed();
+        } else {
+            callee.rooms().of(RoomFrame.read(frame.body()).resources()).freed();
+            node.peers().moves().lookSoon();
         }
     }
 
@@ -354,7 +386,8 @@ final class CallerLink implements ChannelLink, FrameHandler {
         if ((frame.flags() & CalleeSession.STARTED_AWAITS_PROCEED) == 0) {
             return;
         }
-        if (goesOn) {
+        if (call != null && goesOn) {
+            node.balancing().stopsWaiting(call);
             connection.send(new ControlFrame(FrameType.PROCEED, 0, frame.id()));
         } else if (call == null) {
             sendCancel(frame.id());
@@ -409,6 +442,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
         node.services().closed(connection);
+        node.balancing().closed(this);
         node.peers().inTransit().begin();
         try {
             owner.closed(this);

@@ -18,6 +18,9 @@ sealed interface Choice {
     /// @param view the number of the view on which this decision is based
     record Later(long view) implements Choice {}
 
+    /// The call has to wait, because it is one of the [SuspectCalls], and each node has another one.
+    record Apart() implements Choice {}
+
     /// No node may run the call, or every node that may run it has refused it.
     ///
     /// @param why null if nodes have refused the call: their refusals contain the reasons

@@ -1,7 +1,10 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
 import dev.hypha.NodeInfo;
+import dev.hypha.placement.Placer;
 import dev.hypha.placement.internal.Candidate;
+import dev.hypha.spi.NeedResources;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,8 @@ final class Destination implements Candidate {
 
     private final NodeInfo info;
     private final boolean suspect;
+    private final boolean stuck;
+    private final int processors;
     private final Executions here;
 
     Destination(
@@ -30,6 +35,10 @@ final class Destination implements Candidate {
         this.info = info;
         this.link = link;
         this.suspect = suspect;
+        this.stuck = link == null
+                ? info.local() && here.processors().isStuck()
+                : link.callee().isStuck();
+        this.processors = (int) Math.min(info.resource(NeedResources.PROCESSORS), Short.MAX_VALUE);
         this.abilities = abilities;
         this.here = here;
         this.choice = link == null ? Choice.Here.CHOICE : new Choice.There(link);
@@ -49,9 +58,29 @@ final class Destination implements Candidate {
         return info;
     }
 
-    @Override
-    public boolean isSuspect() {
+    /// Whether membership suspects that the node is dead.
+    boolean isSuspect() {
         return suspect;
+    }
+
+    @Override
+    public boolean isLastResort() {
+        return suspect || stuck;
+    }
+
+    @Override
+    public int processors() {
+        return processors;
+    }
+
+    /// Whether a call that waits elsewhere may come here.
+    boolean welcomes(Call<?> call) {
+        return isUsable()
+                && !isLastResort()
+                && Placer.admits(info, call.placement().rules())
+                && call.unit()
+                        .map(this::offers)
+                        .orElseGet(() -> canRun(call.function().id()));
     }
 
     @Override
@@ -78,6 +107,6 @@ final class Destination implements Candidate {
 
     @Override
     public long load() {
-        return link == null ? here.gate().running() + (long) here.gate().queued() : link.outstanding();
+        return link == null ? here.gate().load() : link.outstanding();
     }
 }

@@ -45,8 +45,17 @@ final class Destinations {
         }
         Call<?> call = spawned.call();
         Set<Object> tried = spawned.known().tried;
-        @Nullable
-        Destination chosen = best(current, call, spawned.sequence(), tried, spawned.known().failedAt, spawned);
+        Set<NodeId> failedAt = spawned.known().failedAt;
+        @Nullable Destination chosen = movedTo(current, spawned);
+        if (SuspectCalls.isSuspect(spawned)) {
+            @Nullable Destination usual = best(current, call, spawned.sequence(), tried, failedAt, null);
+            chosen = usual == null ? null : placeApart(current, spawned, usual);
+            if (usual != null && chosen == null) {
+                return new Choice.Apart();
+            }
+        } else if (chosen == null) {
+            chosen = best(current, call, spawned.sequence(), tried, failedAt, spawned);
+        }
         if (chosen != null) {
             node.health().placed(call, chosen.info().id());
             return chosen.choice;
@@ -63,6 +72,33 @@ final class Destinations {
         return unable == null
                 ? new Choice.Nowhere(tried.isEmpty() ? reasons.unplaced() : null)
                 : new Choice.Unable(unable);
+    }
+
+    /// The node for which a call was taken back, if it still takes the call.
+    private static @Nullable Destination movedTo(NodesView<Destination> current, SpawnedCall<?> spawned) {
+        @Nullable NodeId id = spawned.known().movesTo;
+        if (id == null) {
+            return null;
+        }
+        spawned.extras().movesTo = null;
+        @Nullable Destination found = current.find(id);
+        return found != null && found.welcomes(spawned.call()) ? found : null;
+    }
+
+    /// @param usual the node that the call would get if it were not suspect; one with a key waits for that
+    private @Nullable Destination placeApart(
+            NodesView<Destination> current, SpawnedCall<?> spawned, Destination usual) {
+        Call<?> call = spawned.call();
+        SpawnExtras more = spawned.known();
+        boolean hasKey = call.options().idempotencyKey().isPresent()
+                || Chooser.isWorthWaiting(call.placement().strategy());
+        return node.suspects().place(spawned, occupied -> {
+            if (hasKey) {
+                return occupied.contains(usual.info().id()) ? null : usual;
+            }
+            return best(
+                    current, call, spawned.sequence(), union(more.tried, occupied, Set.of()), more.failedAt, spawned);
+        });
     }
 
     private boolean mayComeLater(NodesView<Destination> current, Call<?> call) {
@@ -139,7 +175,10 @@ final class Destinations {
         // A node that fails calls always has room.
         Set<Object> excluded = union(Set.of(waitsAt), node.health().skipped(call), spawned.known().failedAt);
         @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
-        return other != null && !other.isFull(resources) && (from == null || isAsNear(call, from, other))
+        return other != null
+                        && !other.isFull(resources)
+                        && !node.balancing().isBusy(other.info().id())
+                        && (from == null || isAsNear(call, from, other))
                 ? other
                 : null;
     }

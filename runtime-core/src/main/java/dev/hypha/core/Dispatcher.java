@@ -62,6 +62,11 @@ final class Dispatcher {
                 sendOver(link, call);
                 leavePending(call);
             }
+            case Choice.Apart _ -> {
+                if (enterPending(call)) {
+                    node.suspects().await(call);
+                }
+            }
             case Choice.Later(long view) -> waitForNodes(call, view);
             case Choice.Unable _, Choice.Nowhere _
             when call.known().lastRun instanceof Failure.Moved -> waitToMove(call);
@@ -295,7 +300,8 @@ final class Dispatcher {
         }
     }
 
-    private void dispatchElsewhere(SpawnedCall<?> call) {
+    /// Places a pending call, on a separate thread.
+    void dispatchElsewhere(SpawnedCall<?> call) {
         if (!call.isDone()) {
             Thread.startVirtualThread(() -> {
                 try {

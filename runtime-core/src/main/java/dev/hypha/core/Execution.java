@@ -11,6 +11,7 @@ import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.ValueCodec;
@@ -23,11 +24,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/// A call that runs or waits on this node: how its thread runs it. How it is stopped is in the superclass.
+/// A call that runs or waits on this node: how its thread runs it. How it is stopped and sampled is in the
+/// superclasses.
 ///
 /// The first thread that sets [#ENDED] reports the outcome: the one that runs the function, or the timer that
 /// abandons it.
-abstract class Execution extends StoppableExecution implements ChannelOwner, Runnable {
+abstract class Execution extends SampledExecution implements ChannelOwner, Runnable {
     /// The name of the outcome in recordings if the outcome was reported before the function returned.
     private static final String ABANDONED = "abandoned";
     /// Threads of functions inherit nothing from the caller's thread, just as on another node.
@@ -76,6 +78,15 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         return node.fencing().refusal(function(), true);
     }
 
+    /// What decides its turn for a processor.
+    abstract Ticket.Terms terms();
+
+    /// Reports to the caller that the call waits for a processor, and does not start without a consent.
+    abstract void reportWaitForProcessor();
+
+    /// Asks the caller for that consent.
+    abstract void askForConsent();
+
     /// Reports the result of the function.
     ///
     /// @return null, or a failure if the result cannot be encoded
@@ -98,8 +109,11 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     /// Runs the call on this thread, from its start until its outcome is reported.
     @Override
     public final void run() {
-        runsOn(Thread.currentThread());
         try {
+            if (!node.executions().processors().admits(this)) {
+                return;
+            }
+            runsOn(Thread.currentThread());
             if (begin()) {
                 if (CallRecorder.isOn()) {
                     CallRecorder.run(this);
@@ -180,6 +194,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         } catch (Throwable thrown) {
             return new Thrown(thrown);
         } finally {
+            leavesFunction();
             endFunction();
         }
     }
@@ -191,6 +206,9 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
     private String conclude(@Nullable Object returned) {
         // First, because a throwable's methods may block: until the end is claimed, the call can be abandoned.
         @Nullable Failure failure = returned instanceof Thrown(Throwable thrown) ? failureOf(thrown) : null;
+        if (failure != null && FullHeap.isCauseOf(failure)) {
+            node.executions().processors().heapWasFull(this);
+        }
         if (!claimEnd()) {
             return ABANDONED;
         }
@@ -230,6 +248,7 @@ abstract class Execution extends StoppableExecution implements ChannelOwner, Run
         Object arguments = takeArguments(); // first, because this frees their buffer
         @Nullable Object bound = unit.functions().receiverOf(function());
         @Nullable FunctionInterceptor interceptor = unit.functions().interceptor();
+        entersFunction();
         return interceptor == null
                 ? invokeOn(bound, arguments)
                 : interceptor.invoke(function(), bound, receiver -> invokeOn(receiver, arguments));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ final class Executions {
 
     private final NodeId node;
     private final Gate gate;
+    private final Processors processors;
+    private final OperationThreads operations = new OperationThreads();
     private final CallMemory memory = CallMemory.ofThisJvm();
     private final Reservations reservations;
     private final LocalExecutions local;
@@ -50,8 +53,9 @@ final class Executions {
         }
     };
 
-    Executions(NodeId node, Map<String, Long> resources, NodeOptions options) {
-        this.node = node;
+    Executions(NodeParts parts, Map<String, Long> resources, NodeOptions options) {
+        this.node = parts.id();
+        this.processors = new Processors(parts, resources);
         this.gate = new Gate(options.concurrency(), options.queueLength(), this::start);
         this.reservations = new Reservations(resources, options.queueLength(), this::reserved);
         this.held = new HeldCalls(options.queueLength());
@@ -60,6 +64,10 @@ final class Executions {
 
     Gate gate() {
         return gate;
+    }
+
+    Processors processors() {
+        return processors;
     }
 
     CallMemory memory() {
@@ -126,13 +134,15 @@ final class Executions {
     boolean leaveQueues(Execution execution) {
         return gate.remove(execution)
                 || (execution.has(Lifecycle.RESERVING) && reservations.remove(execution))
+                || (execution.has(Lifecycle.AWAITS_PROCESSOR) && processors.remove(execution))
                 || execution.take(Lifecycle.ORPHANED)
                 || (execution.has(Lifecycle.HELD) && held.remove(execution));
     }
 
     /// Starts an operator's request immediately and without any limit, because it must also work on a full node.
     void admitOperation(Execution execution) {
-        startThread(execution);
+        register(execution);
+        operations.start(execution);
     }
 
     /// Requests the resources that the call requires, if any, and then a slot.
@@ -261,9 +271,27 @@ final class Executions {
         }
     }
 
+    /// Records that a call waits for a processor instead of running.
+    ///
+    /// @return whether it must give its slot back
+    boolean setAside(Execution execution) {
+        if (execution instanceof LocalExecution here) {
+            local.remove(here);
+        }
+        return gate.setAside();
+    }
+
+    /// Starts a call that was set aside, and now holds a processor.
+    void resume(Execution execution) {
+        // Made first: if there is no memory after the slot is taken, only the rest may be repeated.
+        Runnable start = () -> startThread(execution);
+        Runnable check = () -> checkWaiting(execution);
+        ErrorGuard.untilMemory(gate.resume(execution) == Gate.Entry.RUN ? start : check);
+    }
+
     /// Starts a call that has waited and now holds a slot.
     private void start(Execution execution) {
-        if (execution instanceof RemoteExecution remote) {
+        if (execution instanceof RemoteExecution remote && remote.ticket == null) { // else its caller has consented
             try {
                 remote.askToProceed();
             } catch (OutOfMemoryError e) {
@@ -275,11 +303,15 @@ final class Executions {
     }
 
     void startThread(Execution execution) {
+        register(execution);
+        execution.start();
+    }
+
+    private void register(Execution execution) {
         if (execution instanceof LocalExecution here) {
             local.add(here);
             here.node.evictions().admitted(here);
         }
-        execution.start();
     }
 
     // ---- tables of callers and calls
@@ -293,11 +325,15 @@ final class Executions {
             }
         }
         sessions.add(session);
+        if (processors.isStuck()) {
+            session.tellStuck();
+        }
     }
 
     /// Removes a closed session that has no calls any more.
     void over(CalleeSession session) {
         sessions.remove(session);
+        processors.forget(session);
     }
 
     /// Removes a call of this node that has ended.
@@ -308,26 +344,26 @@ final class Executions {
     /// All calls that run or wait.
     List<Execution> all() {
         List<Execution> all = new ArrayList<>(local.all());
-        for (Execution waiting : gate.waiting()) {
-            if (waiting instanceof LocalExecution) {
-                all.add(waiting);
-            }
-        }
-        for (Execution waiting : reservations.waiting(Integer.MAX_VALUE)) {
-            if (waiting instanceof LocalExecution) {
-                all.add(waiting);
-            }
-        }
+        Stream.of(gate.waiting(), processors.waitingCalls(), reservations.waiting(Integer.MAX_VALUE))
+                .flatMap(List::stream)
+                .filter(LocalExecution.class::isInstance)
+                .forEach(all::add);
         for (CalleeSession session : sessions) {
             all.addAll(session.executions());
         }
         return all;
     }
 
+    /// Visits all calls that run, and some that wait, without making a list.
+    void forEachAdmitted(Consumer<Execution> visitor) {
+        local.forEach(visitor);
+        sessions.forEach(each -> each.forEach(visitor));
+    }
+
     /// Whether no call runs or waits, apart from the given one. While a call moves from the queue to its thread,
     /// it is in no table, but the gate counts it.
     boolean isIdle(@Nullable Execution but) {
-        if (gate.queued() != 0 || gate.running() > (but == null || but.isUngated() ? 0 : 1)) {
+        if (gate.aside() != 0 || gate.queued() != 0 || gate.running() > (but == null || but.isUngated() ? 0 : 1)) {
             return false;
         }
         return but == null ? all().isEmpty() : all().stream().allMatch(but::equals);
@@ -356,6 +392,10 @@ final class Executions {
         } catch (RuntimeException e) {
             LOG.warn("node {} could not send news to its callers", node, e);
         }
+    }
+
+    void tellStuck() {
+        sessions.forEach(CalleeSession::tellStuck);
     }
 
     /// Asks all callers to send no more calls.

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A bounded memory that its functions share. When it is full, a function that has more than its share loses its
 /// oldest entry, so a frequent function cannot displace a rare one. Not thread-safe.
@@ -21,15 +22,18 @@ final class FairRing<E> {
         this.capacity = capacity;
     }
 
-    void add(String function, E entry) {
+    /// Returns the entry that was dropped for this one, if any.
+    @Nullable
+    E add(String function, E entry) {
         Deque<E> own = byFunction.computeIfAbsent(function, _ -> new ArrayDeque<>());
         own.add(entry);
         if (size < capacity) {
             size++;
+            return null;
         } else if (own.size() > Math.max(1, capacity / byFunction.size())) {
-            own.remove();
+            return own.remove();
         } else {
-            Collections.max(byFunction.values(), Comparator.comparingInt(Deque::size))
+            return Collections.max(byFunction.values(), Comparator.comparingInt(Deque::size))
                     .remove();
         }
     }

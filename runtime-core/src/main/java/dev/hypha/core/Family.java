@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class Family {
     private volatile @Nullable Callers callers;
     private volatile @Nullable TaskLog log;
     private volatile @Nullable TaskLocks locks;
+
+    /// The thread to which the call has handed its work, if it has.
+    volatile @Nullable Supplier<Optional<Thread>> worker;
 
     /// The callers of the children. They are kept here, so that a child need not ask all of its ancestors.
     Callers callers(Execution owner) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// different CPUs: taking a slot reads the other counter only if its last known value leaves no free slot. A thread
 /// that queues a call checks for a free slot afterwards, and a thread that frees a slot checks the queue afterwards,
 /// so that one of them starts the call. A running call that waits for another call lends out its slot, so that calls
-/// which wait for their children cannot fill the node and starve them.
+/// which wait for their children cannot fill the node and starve them. So does a call that is set aside
+/// because it waits for a processor.
 final class Gate {
     /// The result of a request for a slot.
     enum Entry {
@@ -70,6 +71,15 @@ final class Gate {
     /// The number of calls that were removed since their entries were last cleared from the queues.
     private final AtomicInteger leftPlaces = new AtomicInteger();
 
+    /// A call that is set aside takes an eighth of this, far more than one in the queue.
+    private static final long HEAP_BYTES_PER_ASIDE = 4_096;
+
+    /// The number of calls that are set aside. Those beyond [#lentMax] keep their slots, so that further calls wait
+    /// here.
+    private final AtomicInteger aside = new AtomicInteger();
+
+    private final int lentMax;
+
     private final Object room = new Object();
     private volatile boolean someoneWaitsForRoom;
 
@@ -77,13 +87,14 @@ final class Gate {
         this.limit = limit;
         this.queueLimit = queueLimit;
         this.starter = starter;
+        this.lentMax = (int) Math.min(queueLimit, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_ASIDE);
     }
 
     /// Requests a slot.
     ///
     /// @return [Entry#RUN] if the call has one, [Entry#WAIT] if a later [#leave] will start it
     Entry enter(Execution execution, int priority) {
-        return enter(execution, priority, queueLimit);
+        return enter(execution, priority, queueLimit - lent());
     }
 
     /// Requests a slot for a call that has already waited for resources. The limit of the queue does not apply
@@ -153,6 +164,41 @@ final class Gate {
     void reenter() {
         reentered.increment();
         counters.incrementAndGet(TAKEN);
+    }
+
+    /// Counts a call that has a slot, and waits for a processor.
+    ///
+    /// @return whether it must [#leave]
+    boolean setAside() {
+        return aside.incrementAndGet() <= lentMax;
+    }
+
+    /// Requests a slot for a call that was set aside, and now holds a processor. It goes before all others.
+    Entry resume(Execution execution) {
+        Entry entry = enterQueued(execution, Integer.MAX_VALUE);
+        reentered.increment();
+        endAside();
+        return entry;
+    }
+
+    /// Stops counting a call that was set aside.
+    void endAside() {
+        if (aside.getAndDecrement() > lentMax) {
+            leave();
+        }
+    }
+
+    int aside() {
+        return aside.get();
+    }
+
+    private int lent() {
+        return Math.min(aside.get(), lentMax);
+    }
+
+    /// The number of calls that have a slot, or wait for one or for a processor.
+    long load() {
+        return (long) running() + queued() + lent();
     }
 
     private void startWaiting() {
@@ -247,7 +293,7 @@ final class Gate {
     void awaitRoom() throws InterruptedException {
         synchronized (room) {
             someoneWaitsForRoom = true;
-            while (counters.get(QUEUED) >= queueLimit && running() >= limit) {
+            while (counters.get(QUEUED) >= queueLimit - lent() && running() >= limit) {
                 room.wait(ROOM_LOOK_MILLIS);
             }
         }
@@ -259,7 +305,7 @@ final class Gate {
 
     /// The state of the slots, for operators.
     NodeLoad.Slots slots() {
-        return new NodeLoad.Slots(limit, running(), queued(), counters.get(TAKEN) - reentered.sum());
+        return new NodeLoad.Slots(limit, running(), queued() + aside(), counters.get(TAKEN) - reentered.sum());
     }
 
     /// The number of slots that are free for new calls: none as long as a call waits.

@@ -36,10 +36,14 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         if (node.dispatcher().runHere(this) != null) {
             fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
         }
-        // If the process died while the call was queued, nobody could prove that it had not started.
-        if (target() instanceof LocalExecution here && !here.isStarted()) {
-            boolean unusedWaited = here.giveBack(new Failure.NotStarted("node " + node.id() + " has no room"));
+        if (target() instanceof LocalExecution here && here.has(Lifecycle.WAITING | Lifecycle.RESERVING)) {
+            returnToStore(here);
         }
+    }
+
+    /// Ends the call if it waits. If the process died meanwhile, nobody could prove that it had not started.
+    void returnToStore(LocalExecution here) {
+        boolean unusedWaited = here.giveBack(new Failure.NotStarted("node " + node.id() + " has no room"));
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Reports to operators which calls run or wait on a node, and which calls it has spawned. Reports are snapshots: a
 /// call may have continued meanwhile. They never contain arguments or results.
 ///
-/// Reading the data of all calls takes time, so these methods are for virtual threads, not for event loops.
+/// Reading the data of all calls takes time, so these methods are not for event loops.
 public final class Inspection {
     private final NodeParts node;
 
@@ -205,6 +205,45 @@ public final class Inspection {
                 .collect(Collectors.groupingBy(each -> each.function().name()))
                 .forEach((name, started) -> FunctionWaits.of(started).ifPresent(it -> waits.put(name, it)));
         return waits;
+    }
+
+    // ---- processors
+
+    /// How the calls here use the node's processors.
+    ///
+    /// @return the numbers of each function
+    public ProcessorLoad processors() {
+        return ProcessorLoad.of(node.executions(), _ -> true);
+    }
+
+    /// Whether abandoned calls hold all processors. Unlike [#processors], this takes no time.
+    ///
+    /// @return true while the node is not ready for that reason
+    public boolean isStuck() {
+        return node.executions().processors().isStuck();
+    }
+
+    /// Whether some tasks compute, wait by themselves, or wait for a processor.
+    ///
+    /// @param ids the tasks
+    /// @return those that are here, and do one of these
+    public Map<TaskId, ProcessorUse> processorUses(Collection<TaskId> ids) {
+        Set<TaskId> wanted = Set.copyOf(ids);
+        Map<TaskId, ProcessorUse> uses = new HashMap<>();
+        for (Execution each : node.executions().all()) {
+            if (wanted.contains(each.id())) {
+                ProcessorUse.of(each).ifPresent(use -> uses.put(each.id(), use));
+            }
+        }
+        return uses;
+    }
+
+    /// When calls ran here, and how many wait.
+    ///
+    /// @param query selects the calls
+    /// @return those that run, and the ended ones that the node remembers
+    public NodeTimeline timeline(TimelineQuery query) {
+        return new TimelineSearch(node, query).find();
     }
 
     // ---- ended tasks

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitHost;
@@ -75,6 +76,11 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public Map<NodeId, PeerInfo> peers() {
         return node.services().peers();
+    }
+
+    @Override
+    public List<NodeInfo> nodesWithAmounts() {
+        return node.peers().nodesWithAmounts();
     }
 
     @Override

@@ -69,7 +69,12 @@ final class LibraryCallHost implements CallHost {
                 || !executions.hasRoom(resources)) {
             return 0;
         }
-        return resources.isEmpty() ? executions.gate().free() : 1;
+        int declared = Processors.declaredIn(resources);
+        int slots =
+                resources.size() == Math.min(declared, 1) ? executions.gate().free() : 1;
+        BoundFunctions.@Nullable Entry entry =
+                node.units().of(function).functions().get(function.id());
+        return entry == null ? slots : Math.min(slots, executions.processors().roomToPull(entry.profile(), declared));
     }
 
     @Override

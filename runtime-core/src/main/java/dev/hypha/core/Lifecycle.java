@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 /// | waits for resources | [#RESERVING] | others hold them | granted: [#RESERVED], then it asks for a slot |
 /// | waits for a slot | [#WAITING] | all slots are taken | gets one: waits for its caller, or runs |
 /// | waits for its caller | [#AWAITING_PROCEED] | it has a slot, and is from another node | PROCEED arrives: runs |
+/// | waits for a processor | [#AWAITS_PROCESSOR] | its thread finds none free | gets one, and its slot again: runs |
 /// | runs | [#STARTED] | its thread begins | its function ends, or is abandoned: has ended |
 /// | waits for a call of its own | [#BLOCKED], beside [#STARTED] | its function waits | the other call ends: runs |
 /// | has ended | [#ENDED] | its outcome is claimed | its thread has left the function: is over |
@@ -62,6 +63,15 @@ abstract class Lifecycle implements Cancellation {
     static final int MOVED = 1 << 11;
     /// Another node will continue from the checkpoint, and the children are being cancelled.
     static final int MOVING = 1 << 12;
+    /// The call waits at the [Processors]. Changed only under their lock.
+    static final int AWAITS_PROCESSOR = 1 << 13;
+
+    /// The call has reported to its caller that it waits for a processor. An older caller gets no such report.
+    static final int WAIT_TOLD = 1 << 14;
+
+    /// The call ran when a [FullHeap] lowered the limits.
+    static final int SAW_FULL_HEAP = 1 << 15;
+
     /// The call waits for resources in the [Reservations]. The thread that clears this bit may end the call, or
     /// grant them.
     static final int RESERVING = 1 << 16;

@@ -9,6 +9,7 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -34,7 +35,13 @@ final class LocalExecution extends Execution {
     static Object argumentsFor(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
         if (unit.isClassPath() || function == call.call().function()) {
             @Nullable Object kept = call.known().takeArguments();
-            return kept == null ? unit.isolation().arguments(call.call()) : kept;
+            if (kept != null || call.known().body == null) {
+                return kept == null ? unit.isolation().arguments(call.call()) : kept;
+            }
+        }
+        if (call.known().body != null) { // it was on another node, and the program may have changed its arguments since
+            return function.readArguments(
+                    new WireReader(unit.values(), call.known().copyOfBody()));
         }
         if (call.known().arguments == null && !call.call().function().traits().argumentsImmutable()) {
             call.extras().arguments = call.origin().isolation().arguments(call.call()); // for another attempt
@@ -119,6 +126,26 @@ final class LocalExecution extends Execution {
     @Override
     Demands demands() {
         return Demands.of(spawned.call().placement());
+    }
+
+    @Override
+    Ticket.Terms terms() {
+        return new Ticket.Terms(node.id(), priority(), sequence(), declaredProcessors(), spawned instanceof HostedCall);
+    }
+
+    @Override
+    void reportWaitForProcessor() {
+        if (spawned instanceof HostedCall<?> hosted) {
+            hosted.returnToStore(this);
+        } else if (has(AWAITS_PROCESSOR)) {
+            node.balancing().queued(spawned, null);
+        }
+    }
+
+    @Override
+    void askForConsent() {
+        node.balancing().stopsWaiting(spawned);
+        node.executions().processors().consented(this);
     }
 
     @Override

@@ -5,15 +5,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 
 /// The running calls that this node has spawned itself. An array holds them, indexed by the low bits of their
 /// numbers, and a set holds the few whose place is taken. Adding and removing a call costs one compare-and-set each.
-/// The [Gate] holds those that wait.
+/// The [Gate] and the [Processors] hold those that wait.
 final class LocalExecutions {
     private static final int SIZE_MAX = 64 * 1024;
 
     private final AtomicReferenceArray<LocalExecution> places;
     private final Set<LocalExecution> others = ConcurrentHashMap.newKeySet();
+
+    /// False on a worker that only runs the calls of others, whose samples then need not read the array.
+    private volatile boolean used;
 
     /// Creates a table.
     ///
@@ -28,6 +32,9 @@ final class LocalExecutions {
     }
 
     void add(LocalExecution execution) {
+        if (!used) {
+            used = true;
+        }
         if (!places.compareAndSet(place(execution), null, execution)) {
             others.add(execution);
         }
@@ -40,13 +47,21 @@ final class LocalExecutions {
     }
 
     List<LocalExecution> all() {
-        List<LocalExecution> found = new ArrayList<>(others);
+        List<LocalExecution> found = new ArrayList<>();
+        forEach(found::add);
+        return found;
+    }
+
+    void forEach(Consumer<? super LocalExecution> visitor) {
+        if (!used) {
+            return;
+        }
+        others.forEach(visitor);
         for (int i = 0; i < places.length(); i++) {
             LocalExecution execution = places.getAcquire(i);
             if (execution != null) {
-                found.add(execution);
+                visitor.accept(execution);
             }
         }
-        return found;
     }
 }

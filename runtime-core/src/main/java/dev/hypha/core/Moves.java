@@ -124,9 +124,12 @@ final class Moves {
     }
 
     /// Whether a call may leave the node where it waits. It stays if that node may remember something for its
-    /// idempotency key or affinity, which is worth the wait, or if its placement allows only that node.
-    private static boolean mayMove(SpawnedCall<?> call) {
-        return call.call().options().idempotencyKey().isEmpty()
+    /// idempotency key or affinity, which is worth the wait, or if its placement allows only that node. It also
+    /// stays if it may have run there, or is kept apart from others.
+    static boolean mayMove(SpawnedCall<?> call) {
+        return call.known().onlyNode == null
+                && !SuspectCalls.isSuspect(call)
+                && call.call().options().idempotencyKey().isEmpty()
                 && !Chooser.isWorthWaiting(call.call().placement().strategy())
                 && call.call().placement().rules().node().isEmpty();
     }

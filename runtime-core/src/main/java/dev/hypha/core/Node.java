@@ -106,8 +106,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         Timers timers = node.parts.timers();
         timers.everyMillis(NEWS_PERIOD_MILLIS, node::tick);
         timers.everyMillis(NodeHealth.PERIOD_MILLIS, node.parts.health()::report);
-        SchedulerWatch.watch(node.parts);
-        CarrierWatch.retain();
+        timers.everyMillis(SuspectCalls.PERIOD_MILLIS, node.parts.suspects()::look);
+        Carriers.retain();
         timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.parts)::look);
         @Nullable Listeners listeners = node.parts.events().listeners();
         if (listeners != null) {
@@ -121,6 +121,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.history().tick();
         parts.taskEvents().tick();
         parts.executions().tellNews();
+        parts.executions().processors().tick();
+        parts.balancing().tick();
         parts.peers().moves().turn();
         parts.peers().undecided().look();
         parts.futureWaits().look();
@@ -401,7 +403,8 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         ending.accept(spec.transport());
         parts.services().stop();
         parts.timers().close();
-        CarrierWatch.release();
+        parts.executions().processors().close();
+        Carriers.release();
         parts.dispatcher().nodeClosed();
         parts.peers().undecided().look();
         whenFreed.run();
@@ -446,8 +449,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @return the number of running and waiting calls, in thousandths of the number that may run at the
     ///     same time
     public int loadPerMille() {
-        Gate gate = parts.executions().gate();
-        long busy = gate.running() + (long) gate.queued();
+        long busy = parts.executions().gate().load();
         return (int) Math.min(Integer.MAX_VALUE, busy * 1000 / spec.options().concurrency());
     }
 

@@ -31,7 +31,8 @@ final class NodeFacts {
     }
 
     private Map<String, String> joined(FactsFrame facts) {
-        return LabelProof.join(facts.labels(), spec.proof().own());
+        return LabelProof.join(
+                NodeAmounts.hiddenIn(facts.labels()), spec.proof().own());
     }
 
     private synchronized void proved() {
@@ -43,7 +44,7 @@ final class NodeFacts {
         return claimed;
     }
 
-    /// All labels of the node.
+    /// All labels of the node, except those of its [NodeAmounts].
     Map<String, String> labels() {
         return labels;
     }

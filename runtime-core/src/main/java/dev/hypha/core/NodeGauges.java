@@ -4,9 +4,13 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.ServiceMetrics;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The readings of one node.
 final class NodeGauges implements NodeReadings {
@@ -62,12 +66,44 @@ final class NodeGauges implements NodeReadings {
     @Override
     public int queued() {
         return node.executions().gate().queued()
-                + node.executions().reservations().queued();
+                + node.executions().reservations().queued()
+                + waitingForProcessor();
     }
 
     @Override
     public int concurrency() {
         return spec.options().concurrency();
+    }
+
+    @Override
+    public int processors() {
+        return runsCalls() ? node.executions().processors().count() : 0;
+    }
+
+    @Override
+    public int computing() {
+        return node.executions().processors().computing();
+    }
+
+    @Override
+    public int waitingForProcessor() {
+        return node.executions().processors().waiting();
+    }
+
+    @Override
+    public Duration waitingWork() {
+        return node.executions().processors().waitingWork();
+    }
+
+    @Override
+    public Map<String, Long> abandoned() {
+        return node.executions().processors().abandoned().stream()
+                .collect(Collectors.groupingBy(each -> each.function().name(), TreeMap::new, Collectors.counting()));
+    }
+
+    @Override
+    public boolean stuck() {
+        return node.executions().processors().isStuck();
     }
 
     @Override

@@ -39,6 +39,8 @@ final class NodeParts {
     private final TaskHistory history = new TaskHistory();
     private final TaskEventFeeds taskEvents = new TaskEventFeeds();
     private final NodeHealth health = new NodeHealth(this);
+    private final Balancing balancing = new Balancing(this);
+    private final SuspectCalls suspects = new SuspectCalls(this);
     private final FutureWaits futureWaits = new FutureWaits(this);
     private final AtomicLong sequence = new AtomicLong();
     private final Dispatcher dispatcher;
@@ -79,7 +81,7 @@ final class NodeParts {
         this.classPath = new Unit("", spec.catalogues(), functions, values, results, Catalogues.context());
         this.units = new NodeUnits(this, classPath, spec.bindings());
         this.timers = new Timers(identity.id().name());
-        this.executions = new Executions(identity.id(), identity.resources(), spec.options());
+        this.executions = new Executions(this, identity.resources(), spec.options());
         this.evictions = new Evictions(identity.id(), executions);
         this.guard = new Guard(identity.id(), facts, functions.size(), events, spec.authorizer());
         this.dispatcher = new Dispatcher(this);
@@ -214,6 +216,14 @@ final class NodeParts {
 
     NodeHealth health() {
         return health;
+    }
+
+    Balancing balancing() {
+        return balancing;
+    }
+
+    SuspectCalls suspects() {
+        return suspects;
     }
 
     FutureWaits futureWaits() {

@@ -5,6 +5,7 @@ import dev.hypha.NodeLabels;
 import dev.hypha.Taint;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.security.Authorizer;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.Transport;
 import java.util.HashMap;
@@ -63,6 +64,10 @@ public record NodeSpec(
                     throw new IllegalArgumentException(
                             "node " + id + " has " + amount + " of the resource '" + name + "'");
                 }
+                if (name.equals(NeedResources.PROCESSORS) && (amount < 1 || amount > Integer.MAX_VALUE)) {
+                    throw new IllegalArgumentException("HYP-CONF-002 the resource " + name + " of node " + id
+                            + " must be from 1 to " + Integer.MAX_VALUE + ", was " + amount);
+                }
             });
         }
 
@@ -78,10 +83,11 @@ public record NodeSpec(
             this(cluster, id, runsCalls, labels, taints, Map.of());
         }
 
-        /// Adds the labels that represent the resources.
+        /// Adds the labels that represent the resources, with the [NodeAmounts] of a worker.
         Map<String, String> advertised(Map<String, String> own) {
             Map<String, String> all = new HashMap<>(own);
-            resources.forEach((name, amount) -> all.put(NodeLabels.resource(name), Long.toString(amount)));
+            Map<String, Long> amounts = runsCalls ? NodeAmounts.addedTo(resources) : resources;
+            amounts.forEach((name, amount) -> all.put(NodeLabels.resource(name), Long.toString(amount)));
             return all;
         }
     }

@@ -149,8 +149,12 @@ public final class Peers {
     }
 
     List<NodeInfo> nodes() {
+        return nodesWithAmounts().stream().map(NodeAmounts::hiddenIn).toList();
+    }
+
+    List<NodeInfo> nodesWithAmounts() {
         return Stream.concat(
-                        Stream.of(node.self()),
+                        Stream.of(NodeAmounts.shownIn(node.self(), node.hello().labels())),
                         destinations.all().stream().map(Destination::info).filter(info -> !info.local()))
                 .sorted(Comparator.comparing(NodeInfo::id))
                 .toList();
@@ -170,7 +174,7 @@ public final class Peers {
                 .forEach(each -> best.merge(each.info().id(), each, Destination::better));
         List<Destination> all = new ArrayList<>(best.values());
         all.add(new Destination(
-                node.selfAsCandidate(),
+                NodeAmounts.shownIn(node.selfAsCandidate(), node.hello().labels()),
                 null,
                 false,
                 node.functions().abilities(),

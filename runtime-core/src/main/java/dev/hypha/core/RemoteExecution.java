@@ -14,6 +14,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
+import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.WireException;
@@ -159,6 +160,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
         recordEnd(failure);
         session.connection().send(this);
+        if (manyFollow) {
+            session.flushSoon();
+        }
         return failure;
     }
 
@@ -226,6 +230,12 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     public int queuedBytes() {
         return result instanceof OutgoingBody encoded ? encoded.size() : 0;
+    }
+
+    /// The small results of a batch of short calls share their writes.
+    @Override
+    public boolean mayWait() {
+        return manyFollow && failure == null && queuedBytes() <= SHORT_CHARS_MAX;
     }
 
     @Override
@@ -316,6 +326,37 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (take(AWAITING_PROCEED)) {
             setBits(START_TOLD);
             node.executions().startThread(this);
+        } else if (has(AWAITS_PROCESSOR)) {
+            setBits(START_TOLD);
+            node.executions().processors().consented(this);
+        }
+    }
+
+    @Override
+    Ticket.Terms terms() {
+        return new Ticket.Terms(session, priority(), sequence, declaredProcessors(), false);
+    }
+
+    @Override
+    void reportWaitForProcessor() {
+        if (session.knows(Features.PROCESSORS) && !session.isClosed()) {
+            setBits(WAIT_TOLD);
+            session.connection()
+                    .send(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_FOR_PROCESSOR, callId, true));
+        } else {
+            clearBits(WAIT_TOLD);
+        }
+    }
+
+    @Override
+    void askForConsent() {
+        if (!has(WAIT_TOLD)) {
+            node.executions().processors().consented(this);
+        } else if (!session.isClosed()) {
+            session.connection()
+                    .send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId, true));
+        } else if (detached()) { // the end of the session cancels the others
+            session.orphans().add(this);
         }
     }
 
@@ -443,6 +484,10 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     LogEntries logEntries() {
         return options.logEntries();
+    }
+
+    CalleeSession session() {
+        return session;
     }
 
     boolean hasLostCaller() {

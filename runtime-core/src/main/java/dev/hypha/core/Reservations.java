@@ -1,8 +1,10 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.spi.NeedResources;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The named resources of a node, and the calls that hold them or wait for them. Only this node grants them, so that
@@ -23,7 +26,15 @@ import org.jspecify.annotations.Nullable;
 /// none of their resources, so that small calls cannot starve large ones. So each resource has a queue, and only a call
 /// that is first in all of its queues can receive anything: no operation looks at the calls behind it. A call receives
 /// its resources before its slot at the [Gate].
+///
+/// The declared needs of calls are resources too ([NeedResources]), with three differences:
+/// - Processors are only compared with the total, because the scheduler hands them out.
+/// - The limit of a function exists only while calls hold it or wait for it. A call passes it before it queues for
+///   anything else, so that the backlog of a limited function does not keep others from free memory.
+/// - Children stand before other calls of their priority. Otherwise a small child would wait behind the next large
+///   parent of a batch, which waits for the memory of that child's parent.
 final class Reservations {
+    private final Map<String, Long> totals;
     private final Map<String, Resource> resources = new HashMap<>();
     private final int queueLimit;
     /// Receives calls that have waited and now hold their resources.
@@ -34,28 +45,51 @@ final class Reservations {
     private long examined;
 
     private static final class Resource {
-        final long total;
+        final boolean isLimit;
         final NavigableSet<Ticket> queue = new TreeSet<>();
         final Set<Execution> holders = new LinkedHashSet<>();
         long free;
 
-        Resource(long total) {
-            this.total = total;
+        Resource(boolean isLimit, long total) {
+            this.isLimit = isLimit;
             this.free = total;
+        }
+
+        boolean hasFree(long amount) {
+            return isLimit ? holders.size() < amount : free >= amount;
+        }
+
+        void take(Execution holder, long amount) {
+            holders.add(holder);
+            free -= isLimit ? 0 : amount;
+        }
+
+        void giveBack(Execution holder, long amount) {
+            holders.remove(holder);
+            free += isLimit ? 0 : amount;
         }
     }
 
-    private record Ticket(Execution execution, Map<String, Long> wanted, int priority, long arrival)
+    private record Ticket(Execution execution, Map<String, Long> wanted, int priority, boolean early, long arrival)
             implements Comparable<Ticket> {
+        /// The same place in the queues of other resources.
+        Ticket wanting(Map<String, Long> others) {
+            return new Ticket(execution, others, priority, early, arrival);
+        }
+
         @Override
         public int compareTo(Ticket other) {
             int byPriority = Integer.compare(other.priority, priority);
-            return byPriority != 0 ? byPriority : Long.compare(arrival, other.arrival);
+            if (byPriority != 0) {
+                return byPriority;
+            }
+            return early != other.early ? Boolean.compare(other.early, early) : Long.compare(arrival, other.arrival);
         }
     }
 
     Reservations(Map<String, Long> total, int queueLimit, Consumer<Execution> granting) {
-        total.forEach((name, amount) -> resources.put(name, new Resource(amount)));
+        this.totals = NodeAmounts.addedTo(total);
+        totals.forEach((name, amount) -> resources.put(name, new Resource(false, amount)));
         this.queueLimit = queueLimit;
         this.granting = granting;
     }
@@ -64,8 +98,7 @@ final class Reservations {
     @Nullable
     String missing(Demands demands) {
         for (var each : demands.resources().entrySet()) {
-            @Nullable Resource resource = resources.get(each.getKey());
-            if (resource == null || resource.total < each.getValue()) {
+            if (!NeedResources.isLimit(each.getKey()) && totals.getOrDefault(each.getKey(), 0L) < each.getValue()) {
                 return each.getKey();
             }
         }
@@ -73,7 +106,37 @@ final class Reservations {
     }
 
     private Resource resource(String name) {
-        return Objects.requireNonNull(resources.get(name), name);
+        return NeedResources.isLimit(name)
+                ? resources.computeIfAbsent(name, _ -> new Resource(true, 0))
+                : Objects.requireNonNull(resources.get(name), name);
+    }
+
+    /// Callers choose the names of limits, so they must not pile up.
+    private void forgetUnusedLimits(Set<String> names) {
+        for (String name : names) {
+            Resource resource = resource(name);
+            if (resource.isLimit && resource.holders.isEmpty() && resource.queue.isEmpty()) {
+                resources.remove(name);
+            }
+        }
+    }
+
+    /// The resources that a call holds here.
+    private static Map<String, Long> reservedOf(Demands demands) {
+        return without(demands.resources(), NeedResources.PROCESSORS::equals);
+    }
+
+    private static Map<String, Long> without(Map<String, Long> amounts, Predicate<String> names) {
+        if (amounts.keySet().stream().noneMatch(names)) {
+            return amounts;
+        }
+        Map<String, Long> others = new HashMap<>(amounts);
+        others.keySet().removeIf(names);
+        return others;
+    }
+
+    private static Map<String, Long> limitsIn(Map<String, Long> amounts) {
+        return without(amounts, name -> !NeedResources.isLimit(name));
     }
 
     /// Requests the resources of a call. None of them may be [#missing].
@@ -81,29 +144,39 @@ final class Reservations {
     /// @return RUN if the call has them, WAIT if it will receive them later, FULL if it does not want to wait
     ///     or cannot
     synchronized Gate.Entry enter(Execution execution, Demands demands, int priority) {
-        Ticket ticket = new Ticket(execution, demands.resources(), priority, ++arrivals);
+        Map<String, Long> wanted = reservedOf(demands);
+        if (wanted.isEmpty()) {
+            return Gate.Entry.RUN;
+        }
+        boolean early = wanted.keySet().stream().anyMatch(NeedResources::isNeed)
+                && (demands.ofTask() || execution.parentHere() != null);
+        Ticket ticket = new Ticket(execution, wanted, priority, early, ++arrivals);
         if (isDue(ticket)) {
             take(ticket);
             return Gate.Entry.RUN;
         }
         if (demands.rejecting() || waiting.size() >= queueLimit) {
+            forgetUnusedLimits(wanted.keySet());
             return Gate.Entry.FULL;
         }
-        waiting.put(execution, ticket);
-        ticket.wanted.keySet().forEach(name -> resource(name).queue.add(ticket));
+        Ticket atLimit = ticket.wanting(limitsIn(wanted));
+        if (atLimit.wanted.isEmpty()) {
+            enqueue(ticket);
+        } else if (isDue(atLimit)) {
+            passLimit(atLimit, without(wanted, NeedResources::isLimit));
+        } else {
+            enqueue(atLimit);
+        }
         execution.setBits(Lifecycle.RESERVING);
         return Gate.Entry.WAIT;
     }
 
     /// Gives back the resources of a call that has ended, whether or not it has run.
     void leave(Execution holder) {
-        Map<String, Long> held = holder.demands().resources();
+        Map<String, Long> held = reservedOf(holder.demands());
         List<Execution> granted;
         synchronized (this) {
-            held.forEach((name, amount) -> {
-                resource(name).free += amount;
-                resource(name).holders.remove(holder);
-            });
+            held.forEach((name, amount) -> resource(name).giveBack(holder, amount));
             holder.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_RELEASED, holder, null);
             granted = grant(held.keySet());
         }
@@ -121,7 +194,11 @@ final class Reservations {
                 return false;
             }
             dequeue(ticket);
-            granted = grant(ticket.wanted.keySet()); // it may have blocked others
+            Map<String, Long> limits = limitsIn(execution.demands().resources()); // it may have passed them
+            limits.forEach((name, amount) -> resource(name).giveBack(execution, amount));
+            Set<String> changed = new LinkedHashSet<>(ticket.wanted.keySet());
+            changed.addAll(limits.keySet());
+            granted = grant(changed); // it may have blocked others
         }
         granted.forEach(granting);
         return true;
@@ -134,14 +211,58 @@ final class Reservations {
         while (!names.isEmpty()) {
             NavigableSet<Ticket> queue = resource(names.remove()).queue;
             if (!queue.isEmpty() && isDue(queue.first())) {
-                Ticket next = queue.first();
-                dequeue(next);
-                take(next);
-                granted.add(next.execution);
-                names.addAll(next.wanted.keySet());
+                serve(queue.first(), granted, names);
             }
         }
+        forgetUnusedLimits(changed);
         return granted;
+    }
+
+    /// Gives a waiting ticket what it wants.
+    ///
+    /// @param granted receives its call if that has everything now
+    /// @param changed receives the resources whose queues have changed
+    private void serve(Ticket ticket, List<Execution> granted, Collection<String> changed) {
+        changed.addAll(ticket.wanted.keySet());
+        Map<String, Long> rest = limitsIn(ticket.wanted).isEmpty()
+                ? Map.of()
+                : without(reservedOf(ticket.execution.demands()), NeedResources::isLimit);
+        if (rest.isEmpty()) {
+            dequeue(ticket);
+            take(ticket);
+            granted.add(ticket.execution);
+        } else {
+            passLimit(ticket, rest);
+            changed.addAll(rest.keySet());
+        }
+    }
+
+    private void passLimit(Ticket ticket, Map<String, Long> rest) {
+        ticket.wanted.forEach((name, amount) -> {
+            resource(name).queue.remove(ticket);
+            resource(name).take(ticket.execution, amount);
+        });
+        enqueue(ticket.wanting(rest));
+    }
+
+    /// Serves the calls in the queue of a resource that fit, out of turn. This is for a queue that stands still:
+    /// the holders may wait for one of them. It alone looks at a whole queue.
+    ///
+    /// @return whether any call has received all its resources
+    boolean letOvertake(String name) {
+        List<Execution> granted = new ArrayList<>();
+        synchronized (this) {
+            Set<String> changed = new LinkedHashSet<>(Set.of(name));
+            for (Ticket ticket : List.copyOf(resource(name).queue)) {
+                if (ticket.wanted.entrySet().stream()
+                        .allMatch(each -> resource(each.getKey()).hasFree(each.getValue()))) {
+                    serve(ticket, granted, changed);
+                }
+            }
+            granted.addAll(grant(changed));
+        }
+        granted.forEach(granting);
+        return !granted.isEmpty();
     }
 
     /// Whether all resources of a ticket are free, and no ticket before it waits for one of them.
@@ -149,7 +270,7 @@ final class Reservations {
         examined++;
         for (var each : ticket.wanted.entrySet()) {
             Resource resource = resource(each.getKey());
-            if (resource.free < each.getValue() || resource.queue.lower(ticket) != null) {
+            if (!resource.hasFree(each.getValue()) || resource.queue.lower(ticket) != null) {
                 return false;
             }
         }
@@ -157,12 +278,14 @@ final class Reservations {
     }
 
     private void take(Ticket ticket) {
-        ticket.wanted.forEach((name, amount) -> {
-            resource(name).free -= amount;
-            resource(name).holders.add(ticket.execution);
-        });
+        ticket.wanted.forEach((name, amount) -> resource(name).take(ticket.execution, amount));
         ticket.execution.setBits(Lifecycle.RESERVED);
         ticket.execution.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_TAKEN, ticket.execution, null);
+    }
+
+    private void enqueue(Ticket ticket) {
+        waiting.put(ticket.execution, ticket);
+        ticket.wanted.keySet().forEach(name -> resource(name).queue.add(ticket));
     }
 
     private void dequeue(Ticket ticket) {
@@ -187,18 +310,22 @@ final class Reservations {
     synchronized boolean fits(Map<String, Long> wanted) {
         return wanted.entrySet().stream().allMatch(each -> {
             @Nullable Resource resource = resources.get(each.getKey());
-            return resource != null && resource.free >= each.getValue() && resource.queue.isEmpty();
+            return resource == null
+                    ? NeedResources.isLimit(each.getKey())
+                    : resource.hasFree(each.getValue()) && resource.queue.isEmpty();
         });
     }
 
     /// The free amount of a resource for which a call waits.
     synchronized long free(String name) {
-        return resource(name).free;
+        @Nullable Resource resource = resources.get(name);
+        return resource == null ? 0 : resource.free;
     }
 
     /// The calls that hold some of a resource, the oldest first.
     synchronized List<Execution> holders(String name) {
-        return List.copyOf(resource(name).holders);
+        @Nullable Resource resource = resources.get(name);
+        return resource == null ? List.of() : List.copyOf(resource.holders);
     }
 
     /// The next call of each resource for which calls wait.

@@ -1,23 +1,32 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.NodeLog;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Warns when calls that hold a resource wait for calls that need it. Neither can go on, and nothing else would show
-/// it. Runs on the thread of the timers.
+/// Finds resources whose holders wait for calls that need them. Neither can go on, and nothing else would show it. If
+/// smaller needs fit, it lets them overtake; otherwise it warns. Runs on the thread of the timers.
 final class ResourceWatch {
     private static final Logger LOG = NodeLog.of(ResourceWatch.class);
     static final long PERIOD_MILLIS = 2_000;
+    /// A holder may wait for its grandchild through another node, which this one cannot see. So after this many
+    /// checks without a change, a wait for a need is reported without proof.
+    private static final int CHECKS_WITHOUT_PROOF = 30;
 
     private final NodeParts node;
-    /// The next call of each resource whose holders all waited at the last check.
-    private Map<String, Execution> stuck = Map.of();
+    /// For how many checks each standstill has lasted.
+    private Map<Standstill, Integer> checks = Map.of();
 
-    private Set<Execution> reported = Set.of();
+    private final Set<Execution> reported = new HashSet<>();
+
+    /// A resource whose holders all wait, and the next call that waits for it.
+    private record Standstill(String resource, List<Execution> holders, Execution next) {}
 
     ResourceWatch(NodeParts node) {
         this.node = node;
@@ -25,29 +34,51 @@ final class ResourceWatch {
 
     void look() {
         Reservations reservations = node.executions().reservations();
-        Map<String, Execution> now = reservations.nextInLine();
-        now.entrySet().removeIf(each -> !isStuck(reservations.holders(each.getKey())));
-        Set<Execution> lasting = new HashSet<>();
-        now.forEach((name, next) -> {
-            if (next.equals(stuck.get(name)) && lasting.add(next) && !reported.contains(next)) {
-                LOG.warn(
-                        "HYP-PLACE-004 node {}: {} {} waits for the resource {}{}. A call keeps its resources while it"
-                                + " waits; require the resource in the parent or in its children, not in both",
-                        node.id(),
-                        next.function().name(),
-                        next.id(),
-                        name,
-                        Waiting.holders(next, reservations.holders(name)));
+        Map<String, Execution> nextInLine = reservations.nextInLine();
+        reported.retainAll(nextInLine.values());
+        Map<Standstill, Integer> now = new HashMap<>();
+        nextInLine.forEach((name, next) -> {
+            List<Execution> holders = reservations.holders(name);
+            if (!holders.isEmpty() && holders.stream().allMatch(Execution::isBlocked)) {
+                Standstill found = new Standstill(name, holders, next);
+                now.put(found, checks.getOrDefault(found, 0) + 1);
             }
         });
-        stuck = now;
-        reported = lasting;
+        checks = now;
+        now.forEach((standstill, count) -> {
+            boolean isNeed = NeedResources.isNeed(standstill.resource);
+            if (count == 1 || (isNeed && reservations.letOvertake(standstill.resource))) {
+                return;
+            }
+            if ((isStuck(standstill) || (isNeed && count >= CHECKS_WITHOUT_PROOF)) && reported.add(standstill.next)) {
+                warn(standstill);
+            }
+        });
     }
 
-    /// Whether all holders wait, and one of them for a call that waits for resources here. If they only wait for other
-    /// calls, the queue behind them is ordinary.
-    private static boolean isStuck(List<Execution> holders) {
-        return holders.stream().allMatch(Execution::isBlocked)
-                && holders.stream().anyMatch(each -> each.family().hasChildWaitingForResources());
+    /// Whether a holder waits for a call that waits for resources. If they only wait for other calls, the queue
+    /// behind them is ordinary.
+    private static boolean isStuck(Standstill standstill) {
+        for (@Nullable Execution each = standstill.next.parentHere(); each != null; each = each.parentHere()) {
+            if (standstill.holders.contains(each)) {
+                return true;
+            }
+        }
+        return standstill.holders.stream().anyMatch(each -> each.family().hasChildWaitingForResources());
+    }
+
+    private void warn(Standstill standstill) {
+        String name = standstill.resource;
+        Execution next = standstill.next;
+        LOG.warn(
+                "HYP-PLACE-004 node {}: {} {} waits for {}{}. A call keeps its resources while it"
+                        + " waits; require the resource in the parent or in its children, not in both",
+                node.id(),
+                next.function().name(),
+                next.id(),
+                NeedResources.isNeed(name)
+                        ? NeedResources.text(name, next.demands().resources().getOrDefault(name, 0L))
+                        : "the resource " + name,
+                Waiting.holders(next, standstill.holders));
     }
 }

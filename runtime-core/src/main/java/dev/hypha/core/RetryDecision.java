@@ -21,7 +21,7 @@ enum RetryDecision {
     OUTCOME;
 
     /// A call that was lost with this number of nodes is not tried again.
-    private static final int LOST_NODES_MAX = 3;
+    static final int LOST_NODES_MAX = 3;
 
     /// The state of a call when one of its attempts has ended.
     ///

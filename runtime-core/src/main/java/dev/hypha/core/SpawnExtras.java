@@ -9,9 +9,11 @@ import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.transport.OutgoingBody;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -54,6 +56,12 @@ final class SpawnExtras {
 
     /// Whether the last node of the call was draining.
     volatile boolean leftDrainingNode;
+
+    /// Whether the [Balancing] has had the call.
+    volatile boolean isBalanced;
+
+    /// The node for which the call was taken back.
+    volatile @Nullable NodeId movesTo;
 
     volatile boolean pending;
     volatile int pendingSinceMillis;
@@ -143,6 +151,12 @@ final class SpawnExtras {
             arguments = null;
         }
         return kept;
+    }
+
+    /// Copies the encoded arguments. They are empty if the call has ended.
+    synchronized ByteBuffer copyOfBody() {
+        ByteBuffer written = Objects.requireNonNull(body).buffer().duplicate().flip();
+        return ByteBuffer.allocate(written.remaining()).put(written).flip();
     }
 
     /// Records the node of a failed attempt. A second failure on one node begins a new round over all nodes.

@@ -200,6 +200,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         prepareToSend();
         tellPlaced(link.peerId());
         target(link);
+        link.placed();
     }
 
     /// The number of the current attempt, from 1.
@@ -228,10 +229,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     @Override
     public void writeTo(FrameWriter out) {
-        if (!(target() instanceof CallerLink link) || isDone()) {
+        if (!(target() instanceof CallerLink link)) {
+            return;
+        }
+        if (isDone()) {
+            link.notSent();
+            forgetTarget();
             return;
         }
         if (cancelRequested) {
+            link.notSent();
             fail(new Failure.Cancelled(false, false));
             return;
         }
@@ -281,6 +288,9 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     @Override
     public void dropped(CloseReason reason) {
         if (reason.kind() == CloseReason.Kind.UNENCODABLE) {
+            if (target() instanceof CallerLink link) {
+                link.notSent();
+            }
             fail(new Failure.Incompatible("HYP-WIRE-004", reason.message(), false));
         } else if (target() instanceof CallerLink link) {
             attemptFailed(
@@ -305,12 +315,18 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         if (isDone() || !endAttemptAt(source)) {
             return; // another thread has already reported the end of this attempt
         }
+        leaveNode();
         FailedAttempt failed = new FailedAttempt(node, this, failure, source);
         if (call().retries().hasConditions() && !Thread.currentThread().isVirtual()) {
             Thread.startVirtualThread(() -> follow(failed)); // event loops do not run the program's code
         } else {
             follow(failed);
         }
+    }
+
+    private void leaveNode() {
+        node.balancing().stopsWaiting(this);
+        node.suspects().ended(this);
     }
 
     private void follow(FailedAttempt failed) {
@@ -371,13 +387,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         if (detached) {
             warnIfFailed();
         }
-        forgetTarget();
+        if (!isUnwritten()) { // else the link still counts it, until its turn to be written
+            forgetTarget();
+        }
         node.dispatcher().leavePending(this);
         if (parent != null) {
             parent.family().remove(this);
         }
         @Nullable SpawnExtras more = extras;
         if (more != null) {
+            leaveNode();
             more.leaveDomain();
             more.release();
             if (more.checkpoint != null) {

@@ -31,6 +31,9 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
     /// Removes the execution from the tables of unfinished calls.
     abstract void forget();
 
+    /// Gives the processor back, if the call has one.
+    abstract void returnProcessor();
+
     /// Sets the thread that runs the function. Called before the call starts.
     final void runsOn(Thread current) {
         thread = current;
@@ -175,9 +178,9 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
 
     /// Takes a waiting call out of its queue without ending it. It gives back its slot and its resources.
     ///
-    /// @return false if the call does not wait
+    /// @return false if the call does not wait, or its caller does not know that
     final boolean suspend() {
-        if (has(ORPHANED)) {
+        if (has(ORPHANED) || node.executions().processors().hasConsent((Execution) this)) {
             return false;
         }
         if (!leaveQueues()) {
@@ -232,7 +235,7 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
         }
     }
 
-    /// Removes the call from the queue in which it waits for a slot or for resources.
+    /// Removes the call from the queue in which it waits for a slot, a processor or resources.
     ///
     /// @return true if it was in a queue; the caller of this method must then end it
     private boolean leaveQueues() {
@@ -260,6 +263,7 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
             if (members != null) {
                 Thread.startVirtualThread(members::end); // it may have to wait for room in a connection
             }
+            node.executions().processors().abandoned((Execution) this);
         }
     }
 
@@ -320,6 +324,7 @@ abstract class StoppableExecution extends ObservedExecution implements Interrupt
     /// Gives the resources back, at most once. This happens when the thread has left the function, not when the
     /// function is abandoned.
     final void returnResources() {
+        returnProcessor();
         if (take(RESERVED)) {
             node.executions().reservations().leave((Execution) this);
         }

@@ -11,9 +11,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A node's bounded memory of ended tasks. Thread-safe.
@@ -40,14 +43,21 @@ final class TaskHistory {
     /// Threads may lose each other's decrements, which only keeps a few tasks more.
     private int shortTasksLeft = SHORT_TASKS_PER_TICK;
 
-    private record Kept(EndedTask task, @Nullable TaskLog log, Optional<FanOut> fanOut) {
+    private volatile long tickEpochMillis = System.currentTimeMillis();
+
+    /// @param ranUntil by the node's [CoarseClock], so that one run ends where the next begins; empty if it never began
+    private record Kept(EndedTask task, @Nullable TaskLog log, Optional<FanOut> fanOut, OptionalInt ranUntil) {
         TaskPast past() {
             return new TaskPast(List.of(task), List.of(), 0).followedBy(log == null ? TaskPast.NONE : log.past());
         }
     }
 
     /// The successes of one function that were not kept.
-    private record OnlyCounted(LongAdder count, LongAdder runMillis) {}
+    private static final class OnlyCounted {
+        final LongAdder count = new LongAdder();
+        final LongAdder runMillis = new LongAdder();
+        volatile long lastEpochMillis;
+    }
 
     /// The numbers of the kept tasks of one function.
     private static final class Totals {
@@ -55,6 +65,9 @@ final class TaskHistory {
         long succeeded;
         long succeededMillis;
         long failed;
+
+        /// The latest end of a task that a ring has dropped.
+        long droppedEpochMillis;
 
         FunctionActivity.Ended summary() {
             long[] times = Arrays.copyOf(runMillis, (int) Math.min(succeeded, TIMES_KEPT));
@@ -66,6 +79,7 @@ final class TaskHistory {
     }
 
     void tick() {
+        tickEpochMillis = System.currentTimeMillis();
         shortTasksLeft = SHORT_TASKS_PER_TICK;
     }
 
@@ -84,16 +98,26 @@ final class TaskHistory {
                 && !FunctionInfo.isInternal(execution.function().name())) {
             Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
                     .flatMap(family -> family.fanOut(execution.attempt(), true));
-            keep(new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut), isNotable, runMillis);
+            OptionalInt ranUntil = execution.isStarted()
+                    ? OptionalInt.of(execution.node.clock().millis())
+                    : OptionalInt.empty();
+            keep(
+                    new Kept(EndedTask.of(execution, failure), log(execution, failure), fanOut, ranUntil),
+                    isNotable,
+                    runMillis);
         }
     }
 
     private void countOnly(String function, long runMillis) {
         @Nullable OnlyCounted counted = onlyCounted.get(function); // computeIfAbsent may lock, also for a present key
         if (counted == null) {
-            counted = onlyCounted.computeIfAbsent(function, _ -> new OnlyCounted(new LongAdder(), new LongAdder()));
+            counted = onlyCounted.computeIfAbsent(function, _ -> new OnlyCounted());
         }
         counted.count.increment();
+        long tick = tickEpochMillis;
+        if (counted.lastEpochMillis < tick) { // so that threads write the shared field only once in a tick
+            counted.lastEpochMillis = tick;
+        }
         if (runMillis > 0) {
             counted.runMillis.add(runMillis);
         }
@@ -125,14 +149,23 @@ final class TaskHistory {
         recorded++;
         if (EndedTask.isFailure(kind)) {
             function.failed++;
-            failures.add(kept.task().function(), kept);
+            add(failures, kept);
         } else if (runMillis >= LONG_MILLIS) {
-            longOnes.add(kept.task().function(), kept);
+            add(longOnes, kept);
         } else if (isNotable) {
-            notable.add(kept.task().function(), kept);
+            add(notable, kept);
         } else {
             shortTasksLeft--;
-            others.add(kept.task().function(), kept);
+            add(others, kept);
+        }
+    }
+
+    private void add(FairRing<Kept> ring, Kept kept) {
+        @Nullable Kept dropped = ring.add(kept.task().function(), kept);
+        if (dropped != null) {
+            Totals function = Objects.requireNonNull(totals.get(dropped.task().function()));
+            function.droppedEpochMillis = Math.max(
+                    function.droppedEpochMillis, dropped.task().ending().at().toEpochMilli());
         }
     }
 
@@ -186,6 +219,35 @@ final class TaskHistory {
                 .sorted(Comparator.comparing(task -> task.ending().at(), Comparator.reverseOrder()))
                 .toList();
         return new EndedTasks(found.stream().limit(query.limit()).toList(), found.size(), notKept);
+    }
+
+    /// Hands over the selected tasks whose functions ran, each with the time since its end.
+    void forEachRun(TimelineQuery query, CoarseClock clock, BiConsumer<EndedTask, Duration> receiver) {
+        List<Kept> all = all();
+        int now = clock.millis();
+        Instant since = Instant.now().minus(query.period());
+        for (Kept kept : all) {
+            EndedTask task = kept.task();
+            if (task.ending().at().isAfter(since)
+                    && query.matches(task.function(), task.place().caller())) {
+                kept.ranUntil()
+                        .ifPresent(end -> receiver.accept(task, Duration.ofMillis(CoarseClock.between(end, now))));
+            }
+        }
+    }
+
+    /// The time since the end of the latest task that is not kept, if it is in the period. Its caller is not known.
+    Optional<Duration> completeFor(TimelineQuery query) {
+        Map<String, Long> missing = new HashMap<>();
+        synchronized (this) {
+            totals.forEach((name, each) -> missing.put(name, each.droppedEpochMillis));
+        }
+        onlyCounted.forEach((name, each) -> missing.merge(name, each.lastEpochMillis, Math::max));
+        missing.keySet().removeIf(name -> FunctionInfo.isInternal(name) || !name.contains(query.function()));
+        return missing.values().stream()
+                .max(Comparator.naturalOrder())
+                .map(end -> Duration.ofMillis(Math.max(0, System.currentTimeMillis() - end)))
+                .filter(ago -> ago.compareTo(query.period()) < 0);
     }
 
     TaskPast of(TaskId id) {

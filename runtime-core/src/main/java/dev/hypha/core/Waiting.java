@@ -1,9 +1,12 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.MemorySizes;
+import dev.hypha.spi.NeedResources;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,6 +25,9 @@ final class Waiting {
         if (execution.has(Lifecycle.RESERVING)) {
             return "it waits for resources: " + resources(execution);
         }
+        if (execution.has(Lifecycle.AWAITS_PROCESSOR)) {
+            return processor(execution);
+        }
         if (execution.has(Lifecycle.WAITING)) {
             NodeLoad.Slots slots = execution.node.executions().gate().slots();
             return "it waits for a slot: " + slots.taken() + " of " + slots.concurrency()
@@ -36,23 +42,57 @@ final class Waiting {
                 KeyedOutcomes.isFollowing(execution)
                         ? "it waits for the outcome of an earlier call with its idempotency key, and does not run"
                         : "it is about to start";
-            case RUNNING -> "its function runs";
+            case RUNNING ->
+                execution.isComputing()
+                        ? "its function runs, and computes"
+                        : "its function runs, and waits by itself, as for input, a lock or a timer; it uses no processor";
             case WAITING -> "its function waits for " + blockers(execution) + ", and holds no slot meanwhile";
             case STOPPING ->
                 "it was asked to stop (" + execution.reason().map(Enum::name).orElse("?")
-                        + "), and its function has not returned yet";
+                        + "), and its function has not returned yet: it "
+                        + (execution.isComputing() ? "computes" : "waits by itself");
         };
+    }
+
+    private static String processor(Execution execution) {
+        Processors processors = execution.node.executions().processors();
+        OptionalInt limit = processors.heapLimit(execution);
+        if (limit.isPresent()) {
+            return "it waits for memory: the heap was full, so the node runs at most " + calls(limit.getAsInt())
+                    + " of this function at once (HYP-RUN-015)";
+        }
+        int abandoned = processors.abandoned().size();
+        long workMillis = processors.waitingWork().toMillis();
+        return "it waits for a processor: the node has " + processors.count() + ", with "
+                + calls(processors.computing()) + " computing"
+                + (abandoned == 0 ? "" : ", " + abandoned + " abandoned but still computing,") + " and "
+                + processors.waiting() + " waiting"
+                + (workMillis == 0 ? "" : " (about " + Math.ceilDiv(workMillis, 1_000) + " s of work)");
+    }
+
+    private static String calls(int count) {
+        return count + (count == 1 ? " call" : " calls");
     }
 
     private static String resources(Execution execution) {
         Map<String, Long> wanted = new TreeMap<>(execution.demands().resources());
+        wanted.remove(NeedResources.PROCESSORS); // it asks for them later
         Reservations reservations = execution.node.executions().reservations();
         return wanted.entrySet().stream()
-                        .map(each -> each.getValue() + " of " + each.getKey() + ", of which "
-                                + reservations.free(each.getKey()) + " are free"
+                        .map(each -> NeedResources.text(each.getKey(), each.getValue())
+                                + free(each.getKey(), reservations.free(each.getKey()))
                                 + holders(execution, reservations.holders(each.getKey())))
                         .collect(Collectors.joining("; "))
                 + "; calls that came before it, or have a higher priority, get them first";
+    }
+
+    private static String free(String resource, long amount) {
+        if (NeedResources.isLimit(resource)) {
+            return "";
+        }
+        return ", of which "
+                + (resource.equals(NeedResources.MEMORY) ? MemorySizes.text(amount) : Long.toString(amount))
+                + " are free";
     }
 
     /// Names the calls that hold a resource, those first that wait for the given one.

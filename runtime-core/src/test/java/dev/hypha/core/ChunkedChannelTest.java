@@ -6,8 +6,10 @@ import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /// Over TCP with the smallest chunks, so that most frames are cut, and other frames are sent between their pieces.
+@Tag("large")
 final class ChunkedChannelTest extends ChannelContract {
     @Override
     Transport transport() {

@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -129,8 +130,14 @@ public final class FakeTransport implements Transport {
         Side far = new Side(network, there.values, self);
         near.other = far;
         far.other = near;
-        far.handler = there.handlers.create(far);
-        near.handler = handlers.create(near);
+        CompletableFuture<Void> handled = new CompletableFuture<>();
+        near.execute(handled::join); // the other side may send at once
+        try {
+            far.handler = there.handlers.create(far);
+            near.handler = handlers.create(near);
+        } finally {
+            handled.complete(null);
+        }
         sides.add(near);
         there.transport.sides.add(far);
         network.dialled.add(near);
@@ -215,6 +222,9 @@ public final class FakeTransport implements Transport {
                 } catch (RuntimeException e) {
                     frame.dropped(new CloseReason(CloseReason.Kind.UNENCODABLE, e.toString()));
                     continue;
+                }
+                if (encoder.type == 0) {
+                    continue; // it has written nothing
                 }
                 byte[] body = encoder.bytes();
                 if (body.length > network.messageBytesMax) {

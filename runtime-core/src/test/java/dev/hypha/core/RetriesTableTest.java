@@ -11,9 +11,9 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.RetryRules;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.RetryDecision.Attempt;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -84,7 +84,7 @@ class RetriesTableTest {
     private static void assertDocumented(Stream<String> rows) throws IOException {
         String table = rows.collect(Collectors.joining("\n"));
         assertTrue(
-                Files.readString(Path.of("../docs/semantics.md")).contains(table + "\n\n"),
+                Files.readString(Checkout.file("docs/semantics.md")).contains(table + "\n\n"),
                 () -> "docs/semantics.md lacks this table:\n" + table);
     }
 

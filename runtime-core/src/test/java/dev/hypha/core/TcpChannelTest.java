@@ -6,8 +6,10 @@ import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /// Over TCP.
+@Tag("large")
 final class TcpChannelTest extends ChannelContract {
     @Override
     Transport transport() {

@@ -6,6 +6,7 @@ import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
 import java.util.Optional;
@@ -88,6 +89,17 @@ final class TestOwner extends Execution {
     Progress progress() {
         return Progress.NONE;
     }
+
+    @Override
+    Ticket.Terms terms() {
+        return new Ticket.Terms(this, 0, 0, 0, false);
+    }
+
+    @Override
+    void reportWaitForProcessor() {}
+
+    @Override
+    void askForConsent() {}
 
     @Override
     int priority() {

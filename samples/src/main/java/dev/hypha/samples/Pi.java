@@ -29,8 +29,7 @@ final class Pi {
 
     private Pi() {}
 
-    /// Throws darts, and pauses now and then: this lets other calls run, and ends this call if its result is no
-    /// longer needed.
+    /// Throws darts, and checks now and then whether its result is still needed.
     @DistributedFunction(idempotent = true)
     static long hits(long darts, long seed) {
         TaskContext task = TaskContext.current();
@@ -40,7 +39,7 @@ final class Pi {
         try {
             for (long dart = 0; dart < darts; dart++) {
                 if (dart % 100_000 == 0) {
-                    task.pause(); // a thread that only computes prevents others from starting
+                    task.cancellation().throwIfRequested();
                 }
                 double x = random.nextDouble();
                 double y = random.nextDouble();

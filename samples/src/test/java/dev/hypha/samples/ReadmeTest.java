@@ -3,6 +3,7 @@ package dev.hypha.samples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// What a newcomer reads first is true: the README's example is [Primes], and links lead somewhere.
 class ReadmeTest {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Checkout.root();
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)[^)]*\\)");
 
     @Test

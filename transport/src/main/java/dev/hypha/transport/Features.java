@@ -36,6 +36,9 @@ public final class Features {
     /// A callee reports its units of code, and a SPAWN frame may name one.
     public static final long UNITS = 1 << 10;
 
+    /// A callee reports calls that wait for a processor, also after it has accepted them, and its idle processors.
+    public static final long PROCESSORS = 1 << 11;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -47,7 +50,8 @@ public final class Features {
             | ORPHANS
             | CUT_OFF
             | COORDINATION_2
-            | UNITS;
+            | UNITS
+            | PROCESSORS;
 
     private Features() {}
 }

@@ -32,4 +32,12 @@ public interface OutgoingFrame {
     default int queuedBytes() {
         return 0;
     }
+
+    /// Whether the frame may stay in the queue until another one is sent, which saves a system call. Its sender must
+    /// see to it that one follows.
+    ///
+    /// @return false by default
+    default boolean mayWait() {
+        return false;
+    }
 }

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A node sends nothing but alerts to unknown clients, here OpenSSL's own client and a scanner.
 @Timeout(120)
+@Tag("process")
 class OpenSslClientTest {
     private static final TestAuthority CA = TestAuthority.named("CA");
     private static final Issued SERVER = CA.node("test", "server");

@@ -1,8 +1,10 @@
 package dev.hypha.transport;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("large")
 class UnixNioTest extends SocketContract {
     @TempDir
     Path directory;

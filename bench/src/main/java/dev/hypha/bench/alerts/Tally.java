@@ -1,6 +1,6 @@
 package dev.hypha.bench.alerts;
 
-import dev.hypha.bench.Figures;
+import dev.hypha.bench.support.Figures;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;

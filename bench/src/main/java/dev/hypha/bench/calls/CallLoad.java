@@ -1,6 +1,6 @@
 package dev.hypha.bench.calls;
 
-import dev.hypha.bench.Figures;
+import dev.hypha.bench.support.Figures;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.hypha.bench.calls;
 
-import dev.hypha.bench.BenchJvm;
-import dev.hypha.bench.Figures;
 import dev.hypha.bench.PeersPlugin;
-import dev.hypha.bench.Ports;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
 import dev.hypha.bench.calls.CallLoad.Shape;
+import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Ports;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

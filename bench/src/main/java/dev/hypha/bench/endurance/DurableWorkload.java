@@ -2,7 +2,7 @@ package dev.hypha.bench.endurance;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.annotations.DistributedFunction;
-import dev.hypha.bench.Figures;
+import dev.hypha.bench.support.Figures;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.Submitted;

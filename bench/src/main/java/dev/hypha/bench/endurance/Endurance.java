@@ -1,6 +1,6 @@
 package dev.hypha.bench.endurance;
 
-import dev.hypha.bench.TempFolder;
+import dev.hypha.bench.support.TempFolder;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.testkit.cluster.TestCluster;

@@ -3,7 +3,7 @@ package dev.hypha.bench.endurance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.bench.Figures;
+import dev.hypha.bench.support.Figures;
 import dev.hypha.stream.Count;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.StreamCluster;

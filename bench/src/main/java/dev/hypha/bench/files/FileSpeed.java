@@ -1,9 +1,9 @@
 package dev.hypha.bench.files;
 
-import dev.hypha.bench.BenchJvm;
-import dev.hypha.bench.Figures;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
+import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.hypha.bench.files;
 
-import dev.hypha.bench.BenchJvm;
+import dev.hypha.bench.support.BenchJvm;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.stream.StreamCluster;

@@ -1,8 +1,8 @@
 package dev.hypha.bench.graphs;
 
-import dev.hypha.bench.Figures;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.FileSink;
 import dev.hypha.graph.GraphJob;

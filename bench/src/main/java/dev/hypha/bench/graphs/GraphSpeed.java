@@ -1,9 +1,9 @@
 package dev.hypha.bench.graphs;
 
-import dev.hypha.bench.Figures;
 import dev.hypha.bench.GraphsPlugin;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import java.lang.reflect.Array;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.hypha.bench.sql;
 
 import dev.hypha.JoinHandle;
-import dev.hypha.bench.BenchJvm;
-import dev.hypha.bench.Figures;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
+import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlResult;

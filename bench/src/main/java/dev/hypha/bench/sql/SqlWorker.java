@@ -1,7 +1,7 @@
 package dev.hypha.bench.sql;
 
 import dev.hypha.annotations.DistributedFunction;
-import dev.hypha.bench.BenchJvm;
+import dev.hypha.bench.support.BenchJvm;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /// The routes, the page and the findings that one library adds to a console.
 ///
 /// The console authenticates requests, converts JSON, logs changes and writes the OpenAPI file. Methods and handlers
-/// are called by many virtual threads at once.
+/// are called by many threads at once.
 public interface ConsolePart extends AutoCloseable {
     /// The routes below `/api/v1`. Called once.
     ///

@@ -34,7 +34,7 @@ public record Route(
     /// @param keyed whether the route reads the header `Idempotency-Key`
     public record Input(List<QueryParameter<?>> query, Optional<Class<?>> body, boolean keyed) {}
 
-    /// Serves requests, each on its own virtual thread.
+    /// Serves requests, each on a thread that it may block.
     ///
     /// @param <T> the type of the answer
     @FunctionalInterface

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Outcome.Failed;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ public final class Books implements AutoCloseable {
 
     public Books(DistributedRuntime client, Path folder) throws IOException {
         ledger = ExecutionLog.inFiles(Files.createTempDirectory(folder, "ledger"));
-        load = Load.start(client, ledger.name(), Long.getLong("hypha.test.seed", 1));
+        load = Load.start(client, ledger.name(), Trial.SEED);
     }
 
     /// Ends the load, and requires that the books balance and that every call has succeeded.

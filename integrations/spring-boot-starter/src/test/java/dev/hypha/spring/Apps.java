@@ -1,7 +1,6 @@
 package dev.hypha.spring;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
@@ -69,11 +68,5 @@ final class Apps {
 
     static CompletableFuture<HttpResponse<String>> get(String uri) {
         return HTTP.sendAsync(HttpRequest.newBuilder(URI.create(uri)).build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    static void assertHas(String text, String... parts) {
-        for (String part : parts) {
-            assertTrue(text.contains(part), () -> "no '" + part + "' in: " + text);
-        }
     }
 }

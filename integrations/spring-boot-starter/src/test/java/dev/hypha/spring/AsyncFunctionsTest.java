@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -80,7 +81,7 @@ class AsyncFunctionsTest {
     void aFunctionThatThrowsFails() {
         application.run(context -> {
             var handle = context.getBean(HyphaRuntime.class).spawn(AsyncFunctionsTest_MailCalls.bounce());
-            Apps.assertHas(assertThrows(CallFailedException.class, handle::join).getMessage(), "no such address");
+            assertHas(assertThrows(CallFailedException.class, handle::join).getMessage(), "no such address");
         });
     }
 
@@ -116,7 +117,7 @@ class AsyncFunctionsTest {
             application.run(context -> context.getBean(HyphaRuntime.class)
                     .spawn(AsyncFunctionsTest_MailCalls.quick())
                     .join());
-            Apps.assertHas(log.text(), "HYP-BOOT-006", "quick", "nonBlocking");
+            assertHas(log.text(), "HYP-BOOT-006", "quick", "nonBlocking");
         }
     }
 }

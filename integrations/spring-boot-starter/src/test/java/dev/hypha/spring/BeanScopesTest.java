@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -157,7 +158,7 @@ class BeanScopesTest {
     void aBeanThatCallsCannotUseIsAWarning(Class<?> beans) {
         try (Warnings log = new Warnings()) {
             application.withUserConfiguration(beans).run(context -> {
-                Apps.assertHas(log.text(), "HYP-BOOT-002", Sheet.class.getName(), "sheet");
+                assertHas(log.text(), "HYP-BOOT-002", Sheet.class.getName(), "sheet");
                 var handle = context.getBean(HyphaRuntime.class).spawn(BeanScopesTest_SheetCalls.getAsInt());
                 assertThrows(CallFailedException.class, handle::join);
             });

@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +32,12 @@ import org.springframework.transaction.event.TransactionalEventListener;
 
 /// Durable calls in the application's PostgreSQL, whose pool commits nothing by itself.
 @Timeout(180)
+@Tag("process")
 class DurableCallsTest {
     private final ApplicationContextRunner bare = Apps.bare("hypha.durable.lease=1m")
             .withConfiguration(AutoConfigurations.of(DurableAutoConfiguration.class));
     private final ApplicationContextRunner application = bare.withPropertyValues(
-                    "spring.datasource.url=" + Postgres.URL, "spring.datasource.hikari.auto-commit=false")
+                    "spring.datasource.url=" + OutsideSessions.URL, "spring.datasource.hikari.auto-commit=false")
             .withConfiguration(AutoConfigurations.of(
                     AopAutoConfiguration.class,
                     DataSourceAutoConfiguration.class,
@@ -79,7 +82,7 @@ class DurableCallsTest {
 
     @Test
     void aCallRunsExactlyIfItsTransactionCommits() {
-        Postgres.OUTSIDE.execute("create table report (id text)");
+        OutsideSessions.JDBC.execute("create table report (id text)");
         application.run(context -> {
             Reports reports = context.getBean(Reports.class);
             Durable durable = context.getBean(Durable.class);
@@ -114,10 +117,10 @@ class DurableCallsTest {
     @Test
     void twoDataSourcesAreRefusedUnlessNoneIsUsed() {
         ApplicationContextRunner undecided = bare.withBean(
-                        "one", DataSource.class, () -> new DriverManagerDataSource(Postgres.URL))
-                .withBean("two", DataSource.class, () -> new DriverManagerDataSource(Postgres.URL));
+                        "one", DataSource.class, () -> new DriverManagerDataSource(OutsideSessions.URL))
+                .withBean("two", DataSource.class, () -> new DriverManagerDataSource(OutsideSessions.URL));
 
-        Apps.assertHas(Apps.refusal(undecided), "HYP-BOOT-008", "@Primary");
+        assertHas(Apps.refusal(undecided), "HYP-BOOT-008", "@Primary");
         undecided
                 .withPropertyValues("hypha.use-data-source=false")
                 .run(context -> assertEquals(

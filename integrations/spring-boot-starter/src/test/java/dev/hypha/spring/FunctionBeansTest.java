@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -96,7 +97,7 @@ class FunctionBeansTest {
                             ClusterRuntime.builder().client().peers(endpoint).start()) {
                         client.spawn(FunctionBeansTest_LedgerCalls.book(5)).join();
                         var refused = client.spawn(FunctionBeansTest_LedgerCalls.book(-1));
-                        Apps.assertHas(
+                        assertHas(
                                 assertThrows(CallFailedException.class, refused::join)
                                         .getMessage(),
                                 "overdrawn");
@@ -107,14 +108,14 @@ class FunctionBeansTest {
 
     @Test
     void aFinalFunctionOfAProxyIsRefused() {
-        Apps.assertHas(
+        assertHas(
                 Apps.refusal(application.withBean(Vault.class)), "HYP-BOOT-002", "Vault", "override open", "not final");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aProxyOfInterfacesIsRefused(boolean lazy) {
-        Apps.assertHas(
+        assertHas(
                 Apps.refusal(application
                         .withPropertyValues("spring.aop.proxy-target-class=false")
                         .withBean("books", Ledger.class, Ledger::new, bean -> bean.setLazyInit(lazy))),
@@ -126,7 +127,7 @@ class FunctionBeansTest {
     @Test
     void ofTwoBeansOneMustBePrimary() {
         ApplicationContextRunner one = Apps.bare().withBean("left", Desk.class, Desk::new);
-        Apps.assertHas(Apps.refusal(one.withBean("right", Desk.class, Desk::new)), "left", "right", "@Primary");
+        assertHas(Apps.refusal(one.withBean("right", Desk.class, Desk::new)), "left", "right", "@Primary");
         one.withBean("right", Desk.class, Desk::new, bean -> bean.setPrimary(true))
                 .run(context -> {
                     context.getBean("right", Desk.class).released.countDown();
@@ -181,7 +182,7 @@ class FunctionBeansTest {
             var inItsPackage = shop.withInitializer(
                     context -> AutoConfigurationPackages.register((BeanDefinitionRegistry) context, "shop"));
             for (var each : List.of(asABean, inItsPackage)) {
-                Apps.assertHas(Apps.refusal(each), "HYP-BOOT-001", "shop.Unseen", "annotationProcessorPaths");
+                assertHas(Apps.refusal(each), "HYP-BOOT-001", "shop.Unseen", "annotationProcessorPaths");
             }
         }
     }

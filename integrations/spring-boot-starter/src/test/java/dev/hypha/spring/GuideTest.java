@@ -3,6 +3,7 @@ package dev.hypha.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class GuideTest {
     @Test
     void theGuideAndTheShopCompile(@TempDir Path folder) throws IOException {
         String blocks = Pattern.compile("(?s)```java(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/spring-boot.md")))
+                .matcher(Files.readString(Checkout.file("docs/spring-boot.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -139,7 +140,7 @@ class LifecycleTest {
 
     @Test
     void failFastRefusesAClientWithoutACluster(@TempDir Path folder) {
-        Apps.assertHas(
+        assertHas(
                 Apps.refusal(Apps.bare(
                         "hypha.fail-fast=true",
                         "hypha.connect-timeout=200ms",
@@ -151,7 +152,7 @@ class LifecycleTest {
 
     @Test
     void failFastRefusesAWorkerWithoutAQuorum() {
-        Apps.assertHas(
+        assertHas(
                 Apps.refusal(Apps.bare(
                         LISTEN, "hypha.fail-fast=true", "hypha.connect-timeout=200ms", "hypha.cluster-size=3")),
                 "HYP-BOOT-004",
@@ -188,7 +189,7 @@ class LifecycleTest {
     void aCallFromAConstructorIsExplained() {
         Apps.bare()
                 .withBean(Hasty.class)
-                .run(context -> Apps.assertHas(
+                .run(context -> assertHas(
                         NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure())
                                 .getMessage(),
                         "HYP-BOOT-003",

@@ -2,6 +2,7 @@ package dev.hypha.spring;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 
 /// A copy of a Maven project outside the checkout. It installs into a scratch repository, and only reads the user's.
 record OutsideProject(Path folder, Path repository) {
-    static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
     static OutsideProject copyOf(Path sources, Path scratch) throws IOException {
         OutsideProject project =
@@ -48,7 +48,7 @@ record OutsideProject(Path folder, Path repository) {
 
     String maven(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
-                CHECKOUT.resolve("mvnw").toString(),
+                Checkout.file("mvnw").toString(),
                 "-B",
                 "-ntp",
                 "-Dmaven.repo.local=" + repository,

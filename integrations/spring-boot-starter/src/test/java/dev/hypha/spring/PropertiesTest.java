@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -113,7 +114,7 @@ class PropertiesTest {
                 Map.of("zone", "us-1", "example.org/tier", "gold"),
                 config.identity().labels());
         assertFalse(config.closeOnShutdown());
-        Apps.assertHas(log.getAll(), "did you mean HYPHA_LISTEN?");
+        assertHas(log.getAll(), "did you mean HYPHA_LISTEN?");
         assertEquals(
                 1,
                 log.getAll()
@@ -131,7 +132,7 @@ class PropertiesTest {
                   listen: [tcp://127.0.0.1:1]
                   security.join.tokn: top-secret
                 """, Map.of()));
-        Apps.assertHas(
+        assertHas(
                 thrown.getMessage(),
                 "did you mean 'cancel-grace'",
                 " - 2:",
@@ -144,11 +145,11 @@ class PropertiesTest {
 
     @Test
     void halfAClusterIsNotTakenForLocalMode() {
-        Apps.assertHas(Apps.refusal(Apps.bare("hypha.client=true")), "HYP-CONF-004", "needs peers");
+        assertHas(Apps.refusal(Apps.bare("hypha.client=true")), "HYP-CONF-004", "needs peers");
     }
 
     @Test
     void plaintextStaysOnLoopback() {
-        Apps.assertHas(Apps.refusal(Apps.bare("hypha.listen=tcp://0.0.0.0:0")), "HYP-SEC-", "insecure");
+        assertHas(Apps.refusal(Apps.bare("hypha.listen=tcp://0.0.0.0:0")), "HYP-SEC-", "insecure");
     }
 }

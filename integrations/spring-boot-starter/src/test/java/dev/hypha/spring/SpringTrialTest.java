@@ -1,15 +1,20 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Builds `src/shop` with Boot's parent outside the checkout, and runs its jar.
 @Timeout(1800)
-@EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+@EnabledIfSystemProperty(named = Trial.PROPERTY, matches = "true", disabledReason = "only ./hypha trial runs it")
 @Tag("trial")
+@Tag("process")
+@Tag("timed")
 class SpringTrialTest {
     private static final String LISTEN = "--hypha.listen=tcp://127.0.0.1:0";
     private static final String PROCESSORS = "<annotationProcessorPaths>.*</annotationProcessorPaths>";
@@ -36,7 +43,7 @@ class SpringTrialTest {
 
     @BeforeAll
     static void install() throws Exception {
-        OutsideProject.copyOf(OutsideProject.CHECKOUT, scratch)
+        OutsideProject.copyOf(Checkout.root(), scratch)
                 .maven("install", "-Dquick", "-Dmaven.test.skip", "-pl", ":spring-boot-starter,:bom", "-am");
     }
 
@@ -67,7 +74,7 @@ class SpringTrialTest {
                 ChildJvm web = shop.run(
                         "--hypha.client=true", "--hypha.peers=" + worker.awaitGroup("in cluster shop at (\\S+)$"))) {
             String base = ready(web);
-            Apps.assertHas(Apps.get(base + "/price/book").join().body(), "\"cents\":42", "\"node\":\"worker\"");
+            assertHas(Apps.get(base + "/price/book").join().body(), "\"cents\":42", "\"node\":\"worker\"");
             String actuator = ready(worker) + "/actuator/prometheus";
             String own = worker.awaitGroup("(http://127.0.0.1:\\d+)") + "/metrics";
             Eventually.await(
@@ -91,24 +98,52 @@ class SpringTrialTest {
     void springBootFourZeroRunsTheShop() throws Exception {
         OutsideProject shop = shop();
         shop.editPom("(starter-parent</artifactId>\\s*<version>)[^<]+", "$14.0.5");
-        Apps.assertHas(shop.maven("package"), "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        assertHas(shop.maven("package"), "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         try (ChildJvm worker = shop.run(LISTEN, "--hypha.node=worker");
                 ChildJvm web = shop.run(
                         "--hypha.client=true", "--hypha.peers=" + worker.awaitGroup("in cluster shop at (\\S+)$"))) {
             web.await("v4.0.5");
-            Apps.assertHas(Apps.get(ready(web) + "/price/book").join().body(), "\"node\":\"worker\"");
+            assertHas(Apps.get(ready(web) + "/price/book").join().body(), "\"node\":\"worker\"");
         }
     }
 
     @Test
-    void springTestStartsThreeNodesWithinThreeSeconds() throws Exception {
-        String output = shop().maven("test");
-        Apps.assertHas(output, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    void springTestStartsThreeNodesNearlyAsSoonAsAnEmptyContext() throws Exception {
+        OutsideProject shop = shop();
+        OutsideProject empty = shop();
+        empty.editPom(
+                "<dependency>\\s*<groupId>dev.hypha</groupId>\\s*<artifactId>spring-boot-starter<.*?</dependency>", "");
+        NodeFolder.deleteTree(empty.folder().resolve("src"));
+        Files.writeString(
+                Files.createDirectories(empty.folder().resolve("src/test/java/empty"))
+                        .resolve("ShopTest.java"),
+                """
+                package empty;
+
+                @org.springframework.boot.test.context.SpringBootTest(classes = Shop.class)
+                class ShopTest {
+                    @org.junit.jupiter.api.Test
+                    void starts() {}
+                }
+
+                @org.springframework.boot.autoconfigure.SpringBootApplication
+                class Shop {}
+                """);
+        double[] ratios = new double[3];
+        for (int pass = 0; pass < ratios.length; pass++) {
+            ratios[pass] = secondsToStart(shop) / secondsToStart(empty);
+        }
+        Arrays.sort(ratios);
+        Trial.limit("the start with three nodes, by that of an empty context", ratios[1], 1.75);
+    }
+
+    private static double secondsToStart(OutsideProject project) throws Exception {
+        String output = project.maven("test");
+        assertHas(output, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         Matcher started =
                 Pattern.compile("Started ShopTest in ([\\d.]+) seconds").matcher(output);
         assertTrue(started.find(), output);
-        System.out.println(started.group() + " (limit 3)");
-        assertTrue(Double.parseDouble(started.group(1)) <= 3, started.group());
+        return Double.parseDouble(started.group(1));
     }
 
     @Test
@@ -127,8 +162,7 @@ class SpringTrialTest {
         shop.editPom(PROCESSORS, "");
         shop.maven("clean", "package", "-Dmaven.test.skip");
         try (ChildJvm worker = shop.run(LISTEN)) {
-            Apps.assertHas(
-                    worker.endsWith(1), "APPLICATION FAILED TO START", "HYP-BOOT-001", "com.example.shop.Prices");
+            assertHas(worker.endsWith(1), "APPLICATION FAILED TO START", "HYP-BOOT-001", "com.example.shop.Prices");
         }
     }
 
@@ -155,13 +189,13 @@ class SpringTrialTest {
                             + "</annotationProcessorPaths>");
             shop.maven("clean", "package", "-Dmaven.test.skip");
             Path target = shop.folder().resolve("target");
-            Apps.assertHas(
+            assertHas(
                     Files.readString(target.resolve("classes/META-INF/spring-configuration-metadata.json")),
                     "shop.discount");
             generated.add(Files.readString(
                     target.resolve("generated-sources/annotations/com/example/shop/OffersCalls.java")));
             try (ChildJvm program = shop.run("--spring.main.web-application-type=none", "--shop.discount=2")) {
-                Apps.assertHas(program.endsWith(0), "Offer[name=book, cents=40]");
+                assertHas(program.endsWith(0), "Offer[name=book, cents=40]");
             }
         }
         assertEquals(1, generated.size());

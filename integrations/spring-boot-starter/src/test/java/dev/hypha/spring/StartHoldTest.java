@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.NodeId;
@@ -110,7 +111,7 @@ class StartHoldTest {
             (toRight.isDone() ? left : right).rates.mayLoad.complete(true);
             assertEquals("right", toRight.join());
             assertEquals("left", toLeft.join());
-            Apps.assertHas(log.text(), "HYP-BOOT-007", "wait for each other");
+            assertHas(log.text(), "HYP-BOOT-007", "wait for each other");
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +40,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// The transaction of a call that is stopped rolls back, on PostgreSQL.
 @Timeout(180)
+@Tag("process")
 class StoppedTransactionTest {
     private final Accounts.Steps steps = new Accounts.Steps();
     private final ApplicationContextRunner application = Apps.bare(
-                    "spring.datasource.url=" + Postgres.URL, "spring.datasource.hikari.maximum-pool-size=1")
+                    "spring.datasource.url=" + OutsideSessions.URL, "spring.datasource.hikari.maximum-pool-size=1")
             .withConfiguration(AutoConfigurations.of(
                     AopAutoConfiguration.class,
                     DataSourceAutoConfiguration.class,
@@ -74,13 +76,13 @@ class StoppedTransactionTest {
 
     @BeforeEach
     void createTable() {
-        Postgres.OUTSIDE.execute("drop table if exists entry; create table entry (cents int)");
+        OutsideSessions.JDBC.execute("drop table if exists entry; create table entry (cents int)");
     }
 
     /// The lock waits for the end of the function's transaction.
     private static List<Integer> entries() {
-        Postgres.OUTSIDE.execute("begin; lock table entry; commit");
-        return Postgres.OUTSIDE.queryForList("select cents from entry", Integer.class);
+        OutsideSessions.JDBC.execute("begin; lock table entry; commit");
+        return OutsideSessions.JDBC.queryForList("select cents from entry", Integer.class);
     }
 
     private JoinHandle<?> debited(ApplicationContext context, Call<?> call) throws InterruptedException {
@@ -230,18 +232,18 @@ class StoppedTransactionTest {
 
     @Test
     void aCallThatIsCancelledWhileItCommitsSucceeds() {
-        Postgres.OUTSIDE.execute("""
+        OutsideSessions.JDBC.execute("""
                 create or replace function hold() returns trigger language plpgsql
                     as 'begin perform pg_advisory_xact_lock(1); return null; end';
                 create constraint trigger at_commit after insert on entry initially deferred
                     for each row execute function hold()""");
         application.run(context -> {
             JoinHandle<?> handle;
-            try (Connection holder = Postgres.OUTSIDE.getDataSource().getConnection();
+            try (Connection holder = OutsideSessions.JDBC.getDataSource().getConnection();
                     Statement lock = holder.createStatement()) {
                 lock.execute("select pg_advisory_lock(1)");
                 handle = debited(context, AccountsCalls.commits());
-                Eventually.await(() -> Postgres.waitingFor("advisory") == 1);
+                Eventually.await(() -> OutsideSessions.waitingFor("advisory") == 1);
                 handle.cancel();
                 steps.stopping.await();
             }

@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -71,7 +72,7 @@ class TestClusterTest {
             names.add(call.join());
         }
         assertEquals(Set.of("node-1", "node-2", "node-3"), names);
-        Apps.assertHas(cluster.runtime("node-2").self().labels().toString(), "zone=eu-1", "called=node-2");
+        assertHas(cluster.runtime("node-2").self().labels().toString(), "zone=eu-1", "called=node-2");
     }
 
     @Test
@@ -80,11 +81,11 @@ class TestClusterTest {
         Submitted<String> call = durable.submit("later", DeskCalls.where(), Start.after(Duration.ofDays(3)));
         assertEquals(CallState.DELAYED, call.status().state());
         clock.advance(Duration.ofDays(3));
-        Apps.assertHas(call.join(), "node-");
+        assertHas(call.join(), "node-");
     }
 
     @Test
     void functionsCanUseTheInjectedRuntime() throws InterruptedException {
-        Apps.assertHas(runtime.spawn(FunctionBeansTest_RelayCalls.ask()).join(), "node-");
+        assertHas(runtime.spawn(FunctionBeansTest_RelayCalls.ask()).join(), "node-");
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.DistributedRuntime;
@@ -114,13 +115,13 @@ class WebApplicationTest {
     @Test
     void withoutAClusterItIsNotReadySaysWhyAndRecovers(CapturedOutput log) throws Exception {
         awaitReadiness(503);
-        Apps.assertHas(get("/actuator/health/hypha").body(), "reaches no worker", endpoint);
+        assertHas(get("/actuator/health/hypha").body(), "reaches no worker", endpoint);
         Eventually.await(log::getAll, text -> text.contains("HYP-BOOT-004 not ready: node web reaches no worker"));
         for (int round = 0; round < 2; round++) {
             try (var _ = worker().start()) {
                 awaitReadiness(200);
                 assertEquals("worker", get("/where").body());
-                Apps.assertHas(get("/actuator/health/hypha").body(), "\"workers\":1");
+                assertHas(get("/actuator/health/hypha").body(), "\"workers\":1");
                 Eventually.await(log::getAll, text -> text.contains("node web is ready"));
             }
             awaitReadiness(503);
@@ -177,7 +178,7 @@ class WebApplicationTest {
             SpanData request = only(here, SpanKind.SERVER);
             SpanData call = only(here, SpanKind.CLIENT);
             SpanData task = only(there, SpanKind.SERVER);
-            Apps.assertHas(request.getName(), "/where");
+            assertHas(request.getName(), "/where");
             assertEquals(request.getSpanId(), call.getParentSpanId());
             assertEquals(call.getSpanId(), task.getParentSpanId());
             assertEquals(request.getTraceId(), task.getTraceId());

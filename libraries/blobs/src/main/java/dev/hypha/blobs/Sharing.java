@@ -82,6 +82,6 @@ public final class Sharing {
     /// @return the copies, and the workers that have not answered
     /// @throws InterruptedException if the thread is interrupted
     public SharedCopies list() throws InterruptedException {
-        return SharedCopies.of(service.workers().list());
+        return SharedCopies.of(service.list());
     }
 }

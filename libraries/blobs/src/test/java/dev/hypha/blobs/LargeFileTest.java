@@ -11,6 +11,7 @@ import dev.hypha.coordination.Hold;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A file that is larger than the heaps of the workers, which are processes.
 @Timeout(600)
 @Tag("long")
+@Tag("timed")
 class LargeFileTest {
-    private static final boolean TRIAL = Boolean.getBoolean("hypha.trial");
 
     @TempDir
     Path folder;
@@ -80,7 +81,7 @@ class LargeFileTest {
     void sharedFileIsLargerThanTheHeapAndAKilledWorkerLeavesNothing() throws Exception {
         byte[] block = new byte[251 << 12];
         new Random(1).nextBytes(block);
-        int blocks = TRIAL ? 1000 : 300;
+        int blocks = Trial.size(300, 1000);
         long sum = blocks
                 * IntStream.range(0, block.length)
                         .mapToLong(at -> (at % 251 + 1L) * block[at])
@@ -117,13 +118,13 @@ class LargeFileTest {
     /// Brings the file to all workers, while a lock is renewed and small calls go on.
     private Share<MemorySegment> shareBesideOtherWork(ClusterRuntime client) throws Exception {
         long usual = 0;
-        for (int round = 0; round < (TRIAL ? 10 : 1); round++) { // all but the last warm up
+        for (int round = 0; round < Trial.size(1, 10); round++) { // all but the last warm up
             long until = System.nanoTime() + Duration.ofSeconds(1).toNanos();
             usual = p99Micros(client, () -> System.nanoTime() - until >= 0);
         }
         long busy = p99MicrosOnBusyCores(client);
         try (Hold lock =
-                Coordination.of(client).lock("file", Duration.ofSeconds(TRIAL ? 3 : 30), Duration.ofMinutes(1))) {
+                Coordination.of(client).lock("file", Duration.ofSeconds(Trial.size(30, 3)), Duration.ofMinutes(1))) {
             FutureTask<Share<MemorySegment>> sharing = new FutureTask<>(() -> {
                 Share<MemorySegment> file = Sharing.of(client).file(folder.resolve("data"));
                 for (var each : client.spawnEverywhere(ShopCalls.size(file.ref()))) {
@@ -142,7 +143,7 @@ class LargeFileTest {
 
     /// The workers share this machine, so a transfer keeps all its cores busy.
     private static long p99MicrosOnBusyCores(ClusterRuntime client) throws InterruptedException {
-        long until = System.nanoTime() + Duration.ofSeconds(TRIAL ? 3 : 1).toNanos();
+        long until = System.nanoTime() + Duration.ofSeconds(Trial.size(1, 3)).toNanos();
         BooleanSupplier done = () -> System.nanoTime() - until >= 0;
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
             Thread.ofPlatform().daemon().start(() -> {

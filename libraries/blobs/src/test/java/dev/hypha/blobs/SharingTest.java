@@ -12,6 +12,7 @@ import dev.hypha.SharedValueException;
 import dev.hypha.blobs.Shop.Prices;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("trial")
 class SharingTest {
-    private static final boolean TRIAL = Boolean.getBoolean("hypha.trial");
 
     @TempDir
     Path folder;
@@ -48,8 +48,9 @@ class SharingTest {
 
     @Test
     void sharedValueIsReceivedAndDecodedOnceByEachNode() throws Exception {
-        int articles = TRIAL ? 100_000 : 8000;
-        List<Integer> ordered = IntStream.range(0, TRIAL ? 10_000 : 600).boxed().toList();
+        int articles = Trial.size(8000, 100_000);
+        List<Integer> ordered =
+                IntStream.range(0, Trial.size(600, 10_000)).boxed().toList();
         try (Nodes nodes = Nodes.start(3, folder, "");
                 Share<Prices> prices = nodes.sharing().put(Prices.of(articles));
                 JoinScope<Integer> scope = nodes.cluster().client().scope(64)) {
@@ -74,7 +75,7 @@ class SharingTest {
             List<Callable<Boolean>> work = Stream.of("client", "node-1")
                     .<Callable<Boolean>>map(owner -> () -> {
                         Sharing sharing = Sharing.of(nodes.cluster().runtime(owner));
-                        for (int round = 0; round < (TRIAL ? 10_000 : 60); round++) {
+                        for (int round = 0; round < Trial.size(60, 10_000); round++) {
                             try (Share<Prices> prices = sharing.put(Prices.of(3))) {
                                 assertEquals(2, nodes.run("node-" + (round % 3 + 1), ShopCalls.price(prices.ref(), 2)));
                             }

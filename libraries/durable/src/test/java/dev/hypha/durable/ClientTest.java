@@ -2,8 +2,8 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
-import static dev.hypha.durable.WithWorkers.assertContains;
 import static dev.hypha.durable.WithWorkers.assertRefused;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -188,8 +188,7 @@ class ClientTest {
         Durable client =
                 Durable.start(start("client", "client=true"), DurableOptions.sqlite(folder.resolve("third.db")));
         for (Durable each : List.of(second, client)) {
-            assertContains(
-                    "than node a", Await.value(() -> refusalOf(each), message -> message.startsWith("HYP-DUR-011")));
+            assertHas(Await.value(() -> refusalOf(each), message -> message.startsWith("HYP-DUR-011")), "than node a");
         }
         assertRefused("HYP-DUR-011", () -> second.submit("lost", once("a")));
         assertEquals("b done", first.submit("kept", once("b")).join());
@@ -216,12 +215,12 @@ class ClientTest {
         problems.forEach((keys, problem) -> {
             String message = assertThrows(IllegalArgumentException.class, () -> start("a", "mode=local\n" + keys))
                     .getMessage();
-            assertContains(problem, message);
+            assertHas(message, problem);
             assertFalse(message.contains("sesame"), message);
             Map<String, String> given = keys.lines()
                     .map(line -> line.split("=", 2))
                     .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
-            assertContains(problem, assertRefused("HYP-DUR-020", () -> DurableOptions.of(given)));
+            assertHas(assertRefused("HYP-DUR-020", () -> DurableOptions.of(given)), problem);
         });
     }
 

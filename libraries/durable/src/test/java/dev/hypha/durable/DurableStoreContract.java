@@ -232,6 +232,23 @@ abstract class DurableStoreContract {
     }
 
     @Test
+    void aCallThatHasNotBegunKeepsItsPlaceItsAttemptAndItsShareOfARate() throws Exception {
+        store.limits().define("rate", new Limit(10, 3, ofHours(1)));
+        for (String id : List.of("a", "b", "c", "d")) {
+            submit(id, Start.NOW.limitedBy("rate", "key"));
+        }
+        List<Claim> first = admitAndClaim();
+        submit("later");
+        assertTrue(report(new Report.HandedBack(first.get(1).run(), false)));
+        assertTrue(report(new Report.HandedBack(first.get(2).run(), false)));
+
+        List<Claim> again = admitAndClaim();
+        assertEquals(List.of("b", "c", "later"), ids(again));
+        assertEquals(1, again.getFirst().attempt());
+        assertEquals(3, database.count("$starts"));
+    }
+
+    @Test
     void crashesLeadToRunningAloneAndThenToPoisoned() throws Exception {
         long seq = submit("a");
         for (int crashes = 0; crashes < 2; crashes++) {

@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ErrandsCalls.again;
 import static dev.hypha.durable.ErrandsCalls.once;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
@@ -20,6 +21,7 @@ import dev.hypha.checkpoint.jdbc.Postgres;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("long")
 @Tag("trial")
 @Timeout(1_800)
+@Tag("timed")
 class FaultScenariosTest extends WithProcesses {
     @Test
     void durableKilledOnPostgres() throws Exception {
@@ -59,8 +62,8 @@ class FaultScenariosTest extends WithProcesses {
     }
 
     private void everythingIsKilled() throws Exception {
-        int calls = size(20_000, 1_200);
-        int kills = size(10, 2);
+        int calls = Trial.size(1_200, 20_000);
+        int kills = Trial.size(2, 10);
         start("a", "b");
         Durable client = client();
         AtomicInteger next = new AtomicInteger();
@@ -126,7 +129,7 @@ class FaultScenariosTest extends WithProcesses {
             connection.setAutoCommit(false);
             durable.in(late).submit("late", once("late", 0));
             long began = System.nanoTime();
-            for (int i = 0; i < size(1_000, 100); i++) {
+            for (int i = 0; i < Trial.size(100, 1_000); i++) {
                 durable.in(connection).submit("t0", once("t0", 0));
                 durable.in(connection).submit("t" + i, once("t" + i, 0));
                 if (i % 2 == 0) {
@@ -137,7 +140,7 @@ class FaultScenariosTest extends WithProcesses {
                 }
             }
             awaitCount("$outcomes", committed.size() - 1);
-            Await.until(() -> since(began).toSeconds() >= size(60, 0));
+            Await.until(() -> since(began).toSeconds() >= Trial.size(0, 60));
             late.commit();
         }
         awaitCount("$outcomes", committed.size());
@@ -222,7 +225,7 @@ class FaultScenariosTest extends WithProcesses {
             try {
                 Await.until(() -> refusalOf(durable).matches("(?s)HYP-DUR-002.*" + name + ".*"));
                 assertEquals("plain", runtime.spawn(once("plain", 0)).join());
-                Await.until(() -> since(broken).toSeconds() >= size(20, 7)); // longer than the lease
+                Await.until(() -> since(broken).toSeconds() >= Trial.size(7, 20)); // longer than the lease
             } finally {
                 assertAll(fault.getValue().getLast());
             }
@@ -232,7 +235,7 @@ class FaultScenariosTest extends WithProcesses {
                     "x",
                     insisting(() -> durable.submit("after " + name, once("x", 0)))
                             .join());
-            judge("work after the database " + name, since(repaired), ofSeconds(10));
+            Trial.limit("work after the database " + name, since(repaired), ofSeconds(10));
         }
     }
 
@@ -256,7 +259,7 @@ class FaultScenariosTest extends WithProcesses {
 
     @Test
     void durableParentKilled() throws Exception {
-        int steps = size(1_000, 60);
+        int steps = Trial.size(60, 1_000);
         start("a", "b");
         Durable durable = clientOf(database);
         Submitted<Integer> parent = durable.submit("parent", ErrandsCalls.parent("p", steps));
@@ -282,7 +285,7 @@ class FaultScenariosTest extends WithProcesses {
 
     @Test
     void durableSignals() throws Exception {
-        int parents = size(300, 30);
+        int parents = Trial.size(30, 300);
         start("a", "b");
         Durable durable = client();
         for (int i = 0; i < parents; i++) {
@@ -320,12 +323,11 @@ class FaultScenariosTest extends WithProcesses {
     void durableUpgrade() throws Exception {
         start("old", Map.of(), "a");
         Durable durable = clientOf(database);
-        List<Submitted<Integer>> calls = IntStream.range(0, size(200, 10))
+        List<Submitted<Integer>> calls = IntStream.range(0, Trial.size(10, 200))
                 .mapToObj(i -> durable.submit("c" + i, ErrandsCalls.added(new Errands.Amount(i))))
                 .toList();
         assertEquals("x", durable.submit("known", once("x", 0)).join());
-        calls.forEach(each -> WithWorkers.assertContains(
-                "no worker has the function", each.status().reason()));
+        calls.forEach(each -> assertHas(each.status().reason(), "no worker has the function"));
 
         workers.get("a").terminateAndWait();
         start("strict", Map.of(), "a");

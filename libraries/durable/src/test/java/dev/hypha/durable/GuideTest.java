@@ -15,6 +15,7 @@ import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.durable.internal.TestClock;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ class GuideTest {
         String source = Files.readString(Path.of("src/test/java/dev/hypha/durable/GuideTest.java"))
                 .replaceAll("\\s", "");
         List<String> examples = Pattern.compile("(?s)```java\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/durable.md")))
+                .matcher(Files.readString(Checkout.file("docs/durable.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,7 +30,7 @@ class LimitsTest extends WithWorkers {
         for (int i = 0; i < 20; i++) {
             durable.submit("big" + i, once("big"), key("big"));
         }
-        assertContains("'mail' is not defined", describe("big0").status().reason());
+        assertHas(describe("big0").status().reason(), "'mail' is not defined");
         durable.limit("mail", Limit.running(2));
         awaitStarts("big", 2);
         for (int i = 0; i < 3; i++) {
@@ -60,8 +61,8 @@ class LimitsTest extends WithWorkers {
         durable.submit("4", once("fourth"), key("k"));
         awaitState("1", CallState.DELAYED);
         advance(ofHours(1));
-        assertContains("It holds the key 'k'", awaitState("1", CallState.FAILED).reason());
-        assertContains("held by '1', which has failed", describe("2").status().reason());
+        assertHas(awaitState("1", CallState.FAILED).reason(), "It holds the key 'k'");
+        assertHas(describe("2").status().reason(), "held by '1', which has failed");
         durable.submit("other", ScriptsCalls.fill(0), key("other")).join();
 
         scripts.define("first", () -> "mended");

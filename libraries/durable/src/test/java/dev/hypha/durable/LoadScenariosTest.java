@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,23 +40,24 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 @Tag("trial")
 @Timeout(1_800)
+@Tag("timed")
 class LoadScenariosTest extends WithProcesses {
     @Test
     void durableTenants() throws Exception {
         start("a", "b", "c");
         Durable durable = clientOf(database);
         durable.limit("mail", Limit.running(2).starts(10, ofSeconds(1)));
-        submitAll(durable, size(100_000, 3_000), (in, i) -> in.submit("big" + i, timed("big", 50), key("big")));
+        submitAll(durable, Trial.size(3_000, 100_000), (in, i) -> in.submit("big" + i, timed("big", 50), key("big")));
         Await.until(() -> journal().size() > 40);
 
         long slowest = 0;
-        for (int i = 0; i < size(1_000, 100); i++) {
+        for (int i = 0; i < Trial.size(100, 1_000); i++) {
             long submitted = System.currentTimeMillis();
             long began = durable.submit("small" + i, timed("small", 0), key("tenant" + i))
                     .join();
             slowest = Math.max(slowest, began - submitted);
         }
-        judge("the slowest start of another tenant", ofMillis(slowest), ofSeconds(1));
+        Trial.limit("the slowest start of another tenant", ofMillis(slowest), ofSeconds(1));
 
         int running = 0;
         for (String line : journal()) {
@@ -143,7 +145,7 @@ class LoadScenariosTest extends WithProcesses {
 
     @Test
     void durableSleepers() throws Exception {
-        int parents = size(10_000, 400);
+        int parents = Trial.size(400, 10_000);
         keys.putAll(Map.of("durable.concurrency", "4", "concurrency", "4", "drain-timeout", "1h"));
         start("a");
         Durable durable = clientOf(database);
@@ -153,7 +155,7 @@ class LoadScenariosTest extends WithProcesses {
 
         long asked = System.nanoTime();
         workers.get("a").terminateAndWait();
-        judge("the drain of " + parents + " sleepers", since(asked), ofSeconds(10));
+        Trial.limit("the drain of " + parents + " sleepers", since(asked), ofSeconds(10));
         assertEquals(parents, database.count("$queue WHERE state = 'ready' AND crashes = 0"));
 
         start("b");
@@ -167,8 +169,8 @@ class LoadScenariosTest extends WithProcesses {
 
     @Test
     void durableLargeTables() throws Exception {
-        int rows = size(1_000_000, 30_000);
-        int seconds = size(300, 5);
+        int rows = Trial.size(30_000, 1_000_000);
+        int seconds = Trial.size(5, 300);
         start("a", "b");
         Durable durable = clientOf(database);
         durable.submit("model", once("x", 0)).join();
@@ -201,7 +203,7 @@ class LoadScenariosTest extends WithProcesses {
                 each.get();
             }
             calls.getLast().get().join();
-            judge("the backlog after " + seconds + " s", since(began).minusSeconds(seconds), ofSeconds(2));
+            Trial.limit("the backlog after " + seconds + " s", since(began).minusSeconds(seconds), ofSeconds(2));
             awaitCount("$calls JOIN $outcomes USING (seq) WHERE id >= 'new' AND id < 'nex'", calls.size());
         }
         long asked = System.nanoTime();
@@ -215,6 +217,6 @@ class LoadScenariosTest extends WithProcesses {
                 List.of(), operator.list(CallQuery.ALL.in(CallState.RUNNING)).calls());
         assertEquals(
                 1, operator.list(CallQuery.ALL.startingWith("new0")).calls().size());
-        judge("counting and three lists", since(asked), ofSeconds(10));
+        Trial.limit("counting and three lists", since(asked), ofSeconds(10));
     }
 }

@@ -3,8 +3,8 @@ package dev.hypha.durable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/// The tests of the API once more, on PostgreSQL. The build runs only the store's contract there.
-@Tag("long")
+/// The tests of the API once more, on PostgreSQL.
+@Tag("process")
 class OnPostgresTest {
     @Nested
     class Submit extends SubmitTest {

@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -70,9 +71,9 @@ class ParentsTest extends WithWorkers {
         durable.submit("unsafe", once("unsafe"));
         durable.submit("key", repeatable("outer"), limited);
 
-        assertContains("HYP-DUR-013", failureOf("twice").message());
-        assertContains("HYP-DUR-012", failureOf("unsafe").message());
-        assertContains("HYP-DUR-014", failureOf("key").message());
+        assertHas(failureOf("twice").message(), "HYP-DUR-013");
+        assertHas(failureOf("unsafe").message(), "HYP-DUR-012");
+        assertHas(failureOf("key").message(), "HYP-DUR-014");
     }
 
     @Test
@@ -142,8 +143,7 @@ class ParentsTest extends WithWorkers {
             durable.submit("s" + i, repeatable("sleeper"));
         }
         Await.until(() -> durable.operator().counts().calls().get(CallState.WAITING) == 10);
-        assertContains(
-                "it sleeps in 'cooling-off' until", describe("s0").status().reason());
+        assertHas(describe("s0").status().reason(), "it sleeps in 'cooling-off' until");
         assertEquals("other done", durable.submit("other", once("other")).join());
         advance(ofDays(13));
         runtime.close();
@@ -210,7 +210,7 @@ class ParentsTest extends WithWorkers {
                 () -> "got " + durable.await("n", Integer.class, FOR_EVER).orElseThrow());
         Submitted<String> parent = durable.submit("id", repeatable("parent"));
         durable.signal("id", "n", "many");
-        assertContains("HYP-DUR-015", failureOf("id").message());
+        assertHas(failureOf("id").message(), "HYP-DUR-015");
         assertTrue(durable.signal("id", "n", 3));
         parent.retry();
         assertEquals("got 3", parent.join());

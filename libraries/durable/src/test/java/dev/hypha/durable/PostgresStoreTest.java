@@ -1,13 +1,16 @@
 package dev.hypha.durable;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Submissions;
 import java.sql.Connection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("process")
 class PostgresStoreTest extends DurableStoreContract {
     @Override
     TestDatabase newDatabase() throws Exception {
@@ -45,9 +48,9 @@ class PostgresStoreTest extends DurableStoreContract {
                 .open()) {
             String message = WithWorkers.assertRefused(
                     "HYP-DUR-002", () -> reading.submissions().submit(call("a", Start.NOW)));
-            WithWorkers.assertContains("is read-only", message);
+            assertHas(message, "is read-only");
         }
         database.refuseWritesAsFull();
-        WithWorkers.assertContains("is full", WithWorkers.assertRefused("HYP-DUR-002", () -> submit("a")));
+        assertHas(WithWorkers.assertRefused("HYP-DUR-002", () -> submit("a")), "is full");
     }
 }

@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -189,7 +190,7 @@ class RecoveryTest extends WithWorkers {
         assertEquals("intact done", join("intact"));
         for (String id : damage.keySet()) {
             assertEquals("HYP-DUR-009", failureOf(id).code(), id);
-            assertContains("HYP-DUR-009", describe(id).status().reason());
+            assertHas(describe(id).status().reason(), "HYP-DUR-009");
         }
         assertEquals(List.of("intact"), scripts.starts());
 
@@ -215,7 +216,7 @@ class RecoveryTest extends WithWorkers {
         start();
         durable.submit("before", once("a")).join();
         database.sql("UPDATE $meta SET version = 99");
-        assertContains("version 99", assertRefused("HYP-DUR-010", () -> durable.submit("id", once("a"))));
+        assertHas(assertRefused("HYP-DUR-010", () -> durable.submit("id", once("a"))), "version 99");
         start();
         assertRefused("HYP-DUR-010", () -> durable.submit("id", once("a")));
         assertEquals("b done", runtime.spawn(once("b")).join());

@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,26 +12,26 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
-import dev.hypha.durable.internal.store.DurableStore;
-import dev.hypha.durable.internal.store.SqlDump;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tables of each version of the schema open whole. `src/test/resources/schema-N` has them as a killed worker of that
-/// version has left them. For a new version, let [#main] write a new folder, and never write an old one again.
+/// The tables that a killed worker of a release has left open whole.
 @Timeout(180)
 class StoredFormatTest extends WithWorkers {
+    /// From the commit that added the schema.
+    private static final Path FIRST = Path.of("src/test/resources/schema-1");
+
     private static final Instant LONG_AFTER = Instant.parse("2060-01-01T00:00:00Z");
 
     /// Writes the fixtures.
@@ -90,30 +91,33 @@ class StoredFormatTest extends WithWorkers {
         awaitReason("parent", "cooling-off");
         awaitStarts("lost", 1);
         Await.until(() -> database.count("$queue WHERE checkpoint IS NOT NULL") == 1);
-        killAll();
-        try (Connection connection = database.source().getConnection()) {
-            Files.write(file, SqlDump.of(connection));
-        }
+        killAndDump(file);
+    }
+
+    static Stream<Path> fixtures() throws IOException {
+        return named("sqlite.sql");
+    }
+
+    static Stream<Path> postgresFixtures() throws IOException {
+        return named("postgres.sql");
+    }
+
+    private static Stream<Path> named(String name) throws IOException {
+        return Stream.concat(Fixtures.named(name).stream(), Stream.of(FIRST.resolve(name)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"schema-1/sqlite.sql", "schema-1/postgres.sql"})
-    void storedCallsContinue(String fixture) throws Exception {
-        if (fixture.endsWith("postgres.sql")) {
-            database = TestDatabase.postgres();
-        }
-        try (Connection connection = database.source().getConnection();
-                Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            for (String line : Files.readAllLines(Path.of("src/test/resources", fixture))) {
-                statement.execute(line);
-            }
-            statement.execute("DELETE FROM hypha_durable_leases");
-            connection.commit();
-        }
-        try (DurableStore store = database.open()) {
-            store.advanceClock(Duration.between(store.advanceClock(Duration.ZERO), LONG_AFTER));
-        }
+    @MethodSource("postgresFixtures")
+    @Tag("process")
+    void storedCallsContinueOnPostgres(Path fixture) throws Exception {
+        storedCallsContinue(fixture);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void storedCallsContinue(Path fixture) throws Exception {
+        restore(fixture);
+        setClock(LONG_AFTER);
         scripts.define("parent", StoredFormatTest::parent);
         scripts.define(
                 "long",
@@ -132,8 +136,8 @@ class StoredFormatTest extends WithWorkers {
                 "named all options, on (!gpu) tolerating [spot:NO_EXECUTE], within PT1H, up to 3 attempts except"
                         + " java.io.IOException, priority 3",
                 describe("delayed").options());
-        assertContains("no päper", describe("dead").failure().orElseThrow().stackTrace());
-        assertContains("held by 'dead'", describe("held").status().reason());
+        assertHas(describe("dead").failure().orElseThrow().stackTrace(), "no päper");
+        assertHas(describe("held").status().reason(), "held by 'dead'");
         durable.operator().retry("dead");
         assertEquals("held done", join("held"));
         awaitStarts("report", 1);

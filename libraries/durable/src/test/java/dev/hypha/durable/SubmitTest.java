@@ -2,6 +2,7 @@ package dev.hypha.durable;
 
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
@@ -59,8 +60,8 @@ class SubmitTest extends WithWorkers {
         start();
         assertEquals("a done", durable.submit("id", once("a")).join());
         assertEquals("a done", durable.submit("id", once("a")).join());
-        assertContains("other arguments", assertRefused("HYP-DUR-003", () -> durable.submit("id", once("b"))));
-        assertContains("test.once", assertRefused("HYP-DUR-003", () -> durable.submit("id", repeatable("a"))));
+        assertHas(assertRefused("HYP-DUR-003", () -> durable.submit("id", once("b"))), "other arguments");
+        assertHas(assertRefused("HYP-DUR-003", () -> durable.submit("id", repeatable("a"))), "test.once");
         assertEquals(List.of("a"), scripts.starts());
     }
 
@@ -117,17 +118,14 @@ class SubmitTest extends WithWorkers {
         });
         Submitted<String> call =
                 durable.submit("id", repeatable("a").retrying(new RetryPolicy(2, ofHours(1), ofHours(1))));
-        assertContains(
-                "attempt 2 is due at", awaitState("id", CallState.DELAYED).reason());
+        assertHas(awaitState("id", CallState.DELAYED).reason(), "attempt 2 is due at");
         crashAndRestart();
         advance(ofHours(1));
 
         CallFailedException thrown = assertThrows(CallFailedException.class, () -> join("id"));
-        assertContains("no\0 paper", thrown.getMessage());
-        assertContains("tried 2 times", thrown.getMessage());
-        assertContains(
-                "IllegalStateException: tray",
-                describe("id").failure().orElseThrow().stackTrace());
+        assertHas(thrown.getMessage(), "no\0 paper");
+        assertHas(thrown.getMessage(), "tried 2 times");
+        assertHas(describe("id").failure().orElseThrow().stackTrace(), "IllegalStateException: tray");
         assertEquals(List.of(1, 2), attempts);
 
         scripts.define("a", () -> "mended");
@@ -164,7 +162,7 @@ class SubmitTest extends WithWorkers {
         assertEquals(CallState.DELAYED, describe("patient").status().state());
         advance(ofDays(4));
         assertEquals(new Failure.TimedOut(Failure.TimedOut.Phase.QUEUED, ofHours(1)), failureOf("hasty"));
-        assertContains("test.once is paused", describe("patient").status().reason());
+        assertHas(describe("patient").status().reason(), "test.once is paused");
         assertTrue(durable.operator().resume("test.once"));
         assertEquals("patient done", join("patient"));
         assertEquals(0, scripts.starts("hasty"));

@@ -50,7 +50,7 @@ public record TestDatabase(DataSource source, Map<String, String> keys) {
         return DurableStore.open(
                 isSqlite()
                         ? Database.sqlite(Path.of(keys.get("durable.path")))
-                        : Database.postgres(keys.get("durable.url"), Optional.of("postgres"), Optional.empty()));
+                        : Database.postgres(keys.get("durable.url"), Optional.of("postgres"), Optional::empty));
     }
 
     /// Runs a statement in which `$calls` stands for `hypha_durable_calls`, and returns the first column.

@@ -1,7 +1,6 @@
 package dev.hypha.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.internal.bridge.NodeBridge;
@@ -9,6 +8,7 @@ import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The base of scenarios whose workers are processes. The test is their client, without the database unless it says
 /// so.
 abstract class WithProcesses {
-    /// Whether the scenarios have their full size, and judge times.
-    static final boolean TRIAL = Boolean.getBoolean("hypha.trial");
 
     static final List<String> NAMES = List.of("a", "b", "c");
 
@@ -51,7 +49,7 @@ abstract class WithProcesses {
     @BeforeEach
     final void prepare() throws Exception {
         database = TestDatabase.postgres();
-        keys.put("durable.lease", TRIAL ? "15s" : "6s");
+        keys.put("durable.lease", Trial.FULL ? "15s" : "6s");
         NAMES.forEach(name -> endpoints.put(name, "unix:" + folder.resolve(name)));
     }
 
@@ -59,16 +57,6 @@ abstract class WithProcesses {
     final void end() {
         workers.values().forEach(ChildJvm::close);
         clients.forEach(ClusterRuntime::kill);
-    }
-
-    static int size(int full, int brief) {
-        return TRIAL ? full : brief;
-    }
-
-    /// Prints a time, and judges it in a trial.
-    static void judge(String what, Duration took, Duration limit) {
-        System.out.printf("%s: %d ms (limit %d ms)%n", what, took.toMillis(), limit.toMillis());
-        assertTrue(!TRIAL || took.compareTo(limit) <= 0, what + " took " + took);
     }
 
     static Duration since(long nanos) {

@@ -5,18 +5,23 @@ import static java.time.Duration.ofHours;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.durable.internal.TestClock;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.SqlDump;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.testkit.internal.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -95,6 +100,38 @@ abstract class WithWorkers {
         start();
     }
 
+    /// Writes the store as a script, as a crash leaves it.
+    void killAndDump(Path file) throws Exception {
+        killAll();
+        try (Connection connection = database.source().getConnection()) {
+            Files.write(file, SqlDump.of(connection));
+        }
+    }
+
+    /// Fills a new store from such a script, whose leases have expired.
+    void restore(Path fixture) throws Exception {
+        if (fixture.toString().endsWith("postgres.sql")) {
+            database = TestDatabase.postgres();
+        }
+        try (Connection connection = database.source().getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            for (String line : Files.readAllLines(fixture)) {
+                statement.execute(line);
+            }
+            statement.execute("DELETE FROM hypha_durable_leases");
+            // With the writer's offset, the time of the store would depend on the age of the fixture.
+            statement.execute("UPDATE hypha_durable_meta SET clock_offset = 0");
+            connection.commit();
+        }
+    }
+
+    void setClock(Instant time) {
+        try (DurableStore store = database.open()) {
+            store.advanceClock(Duration.between(store.advanceClock(Duration.ZERO), time));
+        }
+    }
+
     /// Makes a function wait until the latch is opened, or it is stopped.
     CountDownLatch hold(String name) {
         CountDownLatch gate = new CountDownLatch(1);
@@ -151,9 +188,5 @@ abstract class WithWorkers {
         DurableException refusal = assertThrows(DurableException.class, request);
         assertEquals(code, refusal.code(), refusal.getMessage());
         return refusal.getMessage();
-    }
-
-    static void assertContains(String part, String text) {
-        assertTrue(text.contains(part), text);
     }
 }

@@ -3,8 +3,9 @@ package dev.hypha.graph;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.DistributedRuntime;
-import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.spi.StableHash;
+import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -110,7 +110,7 @@ public final class ClusterRun {
             Files.writeString(draft.resolve(SUBMISSION), UUID.randomUUID().toString());
             Path own = folder.resolve("run-" + HexFormat.of().toHexDigits(hash));
             try {
-                Files.move(draft, own, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(draft, own);
             } catch (FileSystemException e) {
                 if (!Files.isDirectory(own)) {
                     throw e;
@@ -118,7 +118,7 @@ public final class ClusterRun {
             }
             return own;
         } finally {
-            EdgeSpace.delete(draft);
+            NodeFolder.deleteTree(draft);
         }
     }
 
@@ -162,8 +162,9 @@ public final class ClusterRun {
     /// Renames the folder first, so that no run finds a part of it.
     private static void delete(Path own) throws IOException {
         try {
-            EdgeSpace.delete(
-                    Files.move(own, own.resolveSibling("." + UUID.randomUUID()), StandardCopyOption.ATOMIC_MOVE));
+            Path hidden = own.resolveSibling("." + UUID.randomUUID());
+            AtomicFiles.rename(own, hidden);
+            NodeFolder.deleteTree(hidden);
         } catch (NoSuchFileException e) {
             // Another run for the same key has deleted it.
         }

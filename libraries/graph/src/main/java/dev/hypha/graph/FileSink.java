@@ -1,7 +1,7 @@
 package dev.hypha.graph;
 
-import dev.hypha.graph.internal.edges.Disk;
-import dev.hypha.graph.internal.edges.EdgeSpace;
+import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -53,7 +53,7 @@ public record FileSink(Path directory) implements GraphSink {
     @Override
     public Writer open(Part part) throws IOException {
         Path staged = staged(part);
-        Disk.makeFolder(staged);
+        AtomicFiles.createFolders(staged);
         Path unfinished = staged.resolve(".part-" + UUID.randomUUID() + ".tmp"); // with the rights of any new file
         return new TextWriter(
                 FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -75,7 +75,7 @@ public record FileSink(Path directory) implements GraphSink {
 
     private static void move(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.rename(from, to);
         } catch (AtomicMoveNotSupportedException e) {
             Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         }
@@ -102,15 +102,15 @@ public record FileSink(Path directory) implements GraphSink {
                     FileLock _ = file.lock()) {
                 if (isStaged(part)) {
                     Files.deleteIfExists(directory.resolve(COMPLETE));
-                    Disk.flush(directory);
+                    AtomicFiles.flushFolderOrWarn(directory);
                     for (int partition = 0; partition < part.partitions(); partition++) {
                         move(staged(part).resolve(name(partition)), directory.resolve(name(partition)));
                     }
                     deleteFrom(part.partitions());
-                    Disk.flush(directory);
+                    AtomicFiles.flushFolderOrWarn(directory);
                     Files.createFile(directory.resolve(COMPLETE));
-                    Disk.flush(directory);
-                    EdgeSpace.delete(ofJob(part));
+                    AtomicFiles.flushFolderOrWarn(directory);
+                    NodeFolder.deleteTree(ofJob(part));
                 }
             }
         }
@@ -157,7 +157,7 @@ public record FileSink(Path directory) implements GraphSink {
             file.force(true);
             out.close();
             move(unfinished, staged(part).resolve(name(part.partition())));
-            Disk.flush(staged(part));
+            AtomicFiles.flushFolderOrWarn(staged(part));
             if (isStaged(part)) {
                 publish(part);
             }

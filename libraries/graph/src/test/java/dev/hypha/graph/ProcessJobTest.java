@@ -13,6 +13,7 @@ import dev.hypha.graph.JobStatus.State;
 import dev.hypha.graph.internal.cluster.GraphKind;
 import dev.hypha.jobs.internal.MasterClient;
 import dev.hypha.testkit.cluster.ProcessCluster;
+import dev.hypha.testkit.internal.Trial;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ProcessJobTest {
     private static final int KILLS = Integer.getInteger("hypha.graph.kills", Role.values().length);
-    private static final long SEED = Long.getLong("hypha.graph.seed", Long.getLong("hypha.test.seed", 1));
+    private static final long SEED = Long.getLong("hypha.graph.seed", Trial.SEED);
     private static final long PATH = 1_000_000;
     private static final int PATH_LENGTH = 200;
 

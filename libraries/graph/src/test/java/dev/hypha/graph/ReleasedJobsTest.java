@@ -12,8 +12,8 @@ import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.graph.algorithms.PageRank;
 import dev.hypha.graph.algorithms.ShortestPaths;
 import dev.hypha.graph.algorithms.TriangleCount;
-import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -46,7 +46,7 @@ class ReleasedJobsTest {
 
     @BeforeEach
     void copy() throws IOException {
-        EdgeSpace.delete(HERE);
+        NodeFolder.deleteTree(HERE);
         List<Path> all;
         try (Stream<Path> found = Files.walk(STORED)) {
             all = found.filter(Files::isRegularFile).toList();

@@ -1,7 +1,7 @@
 package dev.hypha.ledger;
 
-import dev.hypha.ledger.internal.proof.Keys;
 import dev.hypha.ledger.internal.proof.RegisterCell;
+import dev.hypha.security.internal.Ed25519;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -27,7 +27,7 @@ public record Member(String name, String address, String key, long weight) {
         if (!ADDRESS.matcher(address).matches() || portOf(address) > 65_535) {
             throw wrong("the address of " + name + " must be a name or an IPv4 address in lower case with a port, such"
                     + " as ledger.example.com:7200, was '" + address + "'");
-        } else if (Keys.parse(key).isEmpty()) {
+        } else if (Ed25519.parse(key).isEmpty()) {
             throw wrong("the key of " + name + " is not a public key of Ed25519; 'hypha ledger init' makes one");
         } else if (weight < 1 || weight > WEIGHT_MAX) {
             throw wrong("the weight of " + name + " must be from 1 to " + WEIGHT_MAX + ", was " + weight);
@@ -99,7 +99,7 @@ public record Member(String name, String address, String key, long weight) {
     ///
     /// @return the key
     public PublicKey publicKey() {
-        return Keys.parse(key).orElseThrow();
+        return Ed25519.parse(key).orElseThrow();
     }
 
     /// The number by which an engine knows the member. It is a part of the key, so nobody has to assign it.

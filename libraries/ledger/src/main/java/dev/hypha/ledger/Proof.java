@@ -1,7 +1,7 @@
 package dev.hypha.ledger;
 
 import dev.hypha.ledger.internal.proof.Hashes;
-import dev.hypha.ledger.internal.proof.Keys;
+import dev.hypha.security.internal.Ed25519;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,7 +70,7 @@ public record Proof(List<Sibling> path, List<Signed> signatures) {
                 return Optional.of("its signer " + each.member + " is no member of roster " + roster.number());
             } else if (!signers.add(each.member)) {
                 return Optional.of("it counts the signer " + each.member + " twice");
-            } else if (!Keys.verify(member.get().publicKey(), root, each.signature)) {
+            } else if (!Ed25519.verify(member.get().publicKey(), root, each.signature)) {
                 return Optional.of(each.member + " has not signed this content, so it was changed or forged");
             }
         }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.ledger.internal.proof.Hashes;
-import dev.hypha.ledger.internal.proof.Keys;
 import dev.hypha.ledger.internal.proof.RegisterCell;
+import dev.hypha.security.internal.Ed25519;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ class ReceiptTest {
         return new Member(
                 name,
                 name + ":1",
-                Keys.text(keys.computeIfAbsent(name, _ -> Keys.generate()).getPublic()),
+                Ed25519.text(keys.computeIfAbsent(name, _ -> Ed25519.generate()).getPublic()),
                 1);
     }
 
@@ -51,8 +51,8 @@ class ReceiptTest {
         return new Proof(
                 List.of(NEIGHBOUR),
                 Stream.of(signers)
-                        .map(each ->
-                                new Proof.Signed(each, Keys.sign(keys.get(each).getPrivate(), root)))
+                        .map(each -> new Proof.Signed(
+                                each, Ed25519.sign(keys.get(each).getPrivate(), root)))
                         .toList());
     }
 

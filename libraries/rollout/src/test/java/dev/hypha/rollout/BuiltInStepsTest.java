@@ -1,6 +1,7 @@
 package dev.hypha.rollout;
 
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -106,7 +107,7 @@ class BuiltInStepsTest extends LocalDriver {
                         .step("probe", Map.of("label", "x"))
                         .checking(Map.of("interval", "1ms", "timeout", timeout)))
                 .build();
-        assertContains(assertEnds(state, rollouts.submit(plan)).toString(), text);
+        assertHas(assertEnds(state, rollouts.submit(plan)).toString(), text);
     }
 
     @Test
@@ -115,14 +116,14 @@ class BuiltInStepsTest extends LocalDriver {
                 .step(
                         "wait-for-health",
                         Map.of("instances", base + "/down", "path", "/info", "tries", 1, "timeout", "30s"));
-        assertContains(
+        assertHas(
                 assertEnds(
                                 RolloutState.FAILED,
                                 rollouts.submit(
                                         stages(0).tenant("a").stage(stage).build()))
                         .detail(),
                 "status 503");
-        assertContains(
+        assertHas(
                 rollouts.preview(Plan.named("p")
                                 .tenant("a")
                                 .stage(stage.checking(Map.of("instances", base)))
@@ -211,7 +212,7 @@ class BuiltInStepsTest extends LocalDriver {
                             : Integer.parseInt(statuses.split(" ", -1)[polls.getAndIncrement()]),
                     "{\"status\": \"DOWN\", \"db\": {\"ready\": true}, \"build\": {\"app.version\": \"2\"}}");
         });
-        assertContains(
+        assertHas(
                 assertEnds(state, rollouts.submit(checking("instances: '" + base + "', " + health)))
                         .toString(),
                 text);
@@ -223,7 +224,7 @@ class BuiltInStepsTest extends LocalDriver {
             instances: "127.0.0.1:1", token-file: "${folder}/token"    | token-file uses token:
             """)
     void healthThatCannotBeAskedIsRefusedBeforeAnyChange(String health, String text) {
-        assertContains(driver.check(checking(health), "x", false).problems().toString(), text);
+        assertHas(driver.check(checking(health), "x", false).problems().toString(), text);
     }
 
     private Rollout setting(String target, int pool, String timeout) throws InterruptedException {
@@ -260,7 +261,7 @@ class BuiltInStepsTest extends LocalDriver {
         assertEnds(RolloutState.COMPLETED, second);
         String stored = document.getAndSet("{\"pool\": 9, \"revision\": 2}");
         second.rollBack();
-        assertContains(assertEnds(RolloutState.ROLLBACK_FAILED, second).detail(), "somebody else");
+        assertHas(assertEnds(RolloutState.ROLLBACK_FAILED, second).detail(), "somebody else");
         document.set(stored);
         for (Rollout each : List.of(second, first)) {
             each.rollBack();
@@ -285,7 +286,7 @@ class BuiltInStepsTest extends LocalDriver {
         String shown = assertEnds(RolloutState.FAILED, rollout).toString()
                 + rollout.events(0)
                 + rollouts.check(checking("instances: '" + base + "/?access_token=made-up'"));
-        assertContains(shown, "config.json?token=*** was answered with status 500", "access_token=***");
+        assertHas(shown, "config.json?token=*** was answered with status 500", "access_token=***");
         assertFalse(shown.contains("made-up"), shown);
     }
 }

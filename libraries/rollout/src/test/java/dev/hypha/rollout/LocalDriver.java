@@ -1,7 +1,6 @@
 package dev.hypha.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStore;
@@ -19,7 +18,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -124,9 +122,5 @@ abstract class LocalDriver {
         PlanStatus status = rollout.await();
         assertEquals(expected, status.plan().state(), status::toString);
         return status.tasks().getFirst();
-    }
-
-    static void assertContains(String text, String... parts) {
-        Stream.of(parts).forEach(part -> assertTrue(text.contains(part), () -> part + " is not in: " + text));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.rollout;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.annotations.DistributedFunction;
@@ -45,7 +46,7 @@ class NewerPlansTest extends LocalDriver {
         Rollout newer = submit(3, set("v: 3"), "big");
         assertEnds(RolloutState.COMPLETED, newer);
         old.retry(Retry.FROM_CHECKPOINT);
-        assertContains(old.await().task("big").detail(), "HYP-ROLL-004 the newer plan " + newer.id(), "version 3");
+        assertHas(old.await().task("big").detail(), "HYP-ROLL-004 the newer plan " + newer.id(), "version 3");
         assertEquals("v=3\n", big());
         old.overwriting().retry(Retry.FROM_CHECKPOINT);
         assertEquals(Optional.of("2"), old.await().task("big").lastGoodVersion());
@@ -71,7 +72,7 @@ class NewerPlansTest extends LocalDriver {
         Rollout newer = submit(3, CALL, "big");
         assertEnds(RolloutState.COMPLETED, newer);
         old.retry(Retry.FROM_CHECKPOINT);
-        assertContains(old.await().task("big").detail(), "the newer plan " + newer.id());
+        assertHas(old.await().task("big").detail(), "the newer plan " + newer.id());
     }
 
     @Test
@@ -81,7 +82,7 @@ class NewerPlansTest extends LocalDriver {
         Rollout newer = submit(3, set("v: 3"), "big");
         assertEnds(RolloutState.COMPLETED, newer);
         old.rollBack();
-        assertContains(assertEnds(RolloutState.ROLLBACK_FAILED, old).detail(), "the newer plan " + newer.id());
+        assertHas(assertEnds(RolloutState.ROLLBACK_FAILED, old).detail(), "the newer plan " + newer.id());
         old.overwriting().rollBack();
         assertEquals(Optional.of("1"), assertEnds(RolloutState.ROLLED_BACK, old).lastGoodVersion());
         assertEquals("v=1\n", big());

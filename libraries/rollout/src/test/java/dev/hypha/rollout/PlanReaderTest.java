@@ -1,5 +1,6 @@
 package dev.hypha.rollout;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -39,7 +40,7 @@ class PlanReaderTest extends LocalDriver {
 
     @Test
     void allMistakesAreReportedTogether() throws Exception {
-        assertContains(
+        assertHas(
                 refusal("""
                 name: two words
                 max-concurrency: many
@@ -94,8 +95,7 @@ class PlanReaderTest extends LocalDriver {
             assertEquals(expected, rollouts.preview(Plan.read(Files.write(folder.resolve("plan"), saved))));
         }
         Path latin = Files.write(folder.resolve("plan"), PLAN.getBytes(StandardCharsets.ISO_8859_1));
-        assertContains(
-                assertThrows(RolloutException.class, () -> Plan.read(latin)).getMessage(), "save it as UTF-8");
+        assertHas(assertThrows(RolloutException.class, () -> Plan.read(latin)).getMessage(), "save it as UTF-8");
         assertTrue(Files.notExists(folder.resolve("all.json")));
     }
 
@@ -132,7 +132,7 @@ class PlanReaderTest extends LocalDriver {
                 "https://127.0.0.1:1/a"
             })
     void targetOutsideTheAllowListIsRefused(String target) {
-        assertContains(refusal(PLAN.replace("${folder}/all.json", target)), "stages[one].steps[0].target ");
+        assertHas(refusal(PLAN.replace("${folder}/all.json", target)), "stages[one].steps[0].target ");
     }
 
     @Test
@@ -144,7 +144,7 @@ class PlanReaderTest extends LocalDriver {
                         "a: &a [*a, *a]",
                         PLAN.replace("grün", "'${colour}${colour}'"),
                         PLAN + "name: again")
-                .forEach(text -> assertContains(refusal(text), "HYP-ROLL-001"));
+                .forEach(text -> assertHas(refusal(text), "HYP-ROLL-001"));
         Random random = new Random(1);
         for (int i = 0; i < 1500; i++) {
             StringBuilder text = new StringBuilder(PLAN);

@@ -1,6 +1,7 @@
 package dev.hypha.rollout;
 
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -86,11 +87,11 @@ class RolloutsTest extends LocalDriver {
         Rollout rollout = failedAtThree();
         Files.writeString(file, "stage=mine\n");
         rollout.retry(Retry.FROM_CHECKPOINT);
-        assertContains(assertEnds(RolloutState.FAILED, rollout).detail(), "HYP-ROLL-004", "--overwrite");
+        assertHas(assertEnds(RolloutState.FAILED, rollout).detail(), "HYP-ROLL-004", "--overwrite");
         assertEquals("stage=mine\n", Files.readString(file));
         rollout.overwriting().retry(Retry.FROM_CHECKPOINT);
         assertEnds(RolloutState.COMPLETED, rollout);
-        assertContains(Files.readString(file), "stage=5");
+        assertHas(Files.readString(file), "stage=5");
     }
 
     @Test
@@ -98,8 +99,7 @@ class RolloutsTest extends LocalDriver {
         Rollout rollout = failedAtThree();
         failAt("-a2");
         rollout.rollBack();
-        assertContains(
-                assertEnds(RolloutState.ROLLBACK_FAILED, rollout).detail(), "restored: s3; not restored: s2, s1");
+        assertHas(assertEnds(RolloutState.ROLLBACK_FAILED, rollout).detail(), "restored: s3; not restored: s2, s1");
         assertEquals("# by hand\r\nstage=2\r\nnew1=1\r\nnew2=2\r\n", Files.readString(file));
         rollout.rollBack();
         assertEnds(RolloutState.ROLLED_BACK, rollout);
@@ -190,9 +190,9 @@ class RolloutsTest extends LocalDriver {
         Rollout rollout = failedAtThree();
         store.scopes("").forEach(scope -> store.delete(store.list(scope)));
         rollout.retry(Retry.FROM_CHECKPOINT);
-        assertContains(assertEnds(RolloutState.FAILED, rollout).detail(), "HYP-ROLL-007", "retry afresh");
+        assertHas(assertEnds(RolloutState.FAILED, rollout).detail(), "HYP-ROLL-007", "retry afresh");
         rollout.rollBack();
-        assertContains(assertEnds(RolloutState.ROLLBACK_FAILED, rollout).detail(), "HYP-ROLL-007", "restored: nothing");
+        assertHas(assertEnds(RolloutState.ROLLBACK_FAILED, rollout).detail(), "HYP-ROLL-007", "restored: nothing");
     }
 
     @Test
@@ -202,7 +202,7 @@ class RolloutsTest extends LocalDriver {
                 .tenant("a")
                 .stage(Stage.named("s").step("probe", Map.of("label", "slow", "timeout", "50ms")))
                 .build();
-        assertContains(assertEnds(RolloutState.FAILED, rollouts.submit(plan)).detail(), "timeout of 50 ms");
+        assertHas(assertEnds(RolloutState.FAILED, rollouts.submit(plan)).detail(), "timeout of 50 ms");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.hypha.rollout;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -53,7 +54,8 @@ class SetConfigurationTest extends LocalDriver {
     void documentGetsWhatThePlanMeans(
             String name, String before, String step, String settings, String tenants, String after) throws Exception {
         Path file = write(name, before.replace('~', '\n'));
-        Rollout rollout = rollouts.submit(plan(name, step, settings, tenants));
+        Rollout rollout =
+                rollouts.submit(new Plan(plan(name, step, settings, tenants).text() + "lists-in-brackets: no"));
         assertEnds(RolloutState.COMPLETED, rollout);
         assertEquals(after, Files.readString(file).replace('\n', '~'));
         assertEquals(List.of(), rollout.warnings());
@@ -63,11 +65,10 @@ class SetConfigurationTest extends LocalDriver {
     @CsvSource(delimiter = '|', textBlock = """
             a.properties | content:              | a                              | line 3 has 'content' without a value
             a.xml        | content: {a: 1}       | a                              | would be written as JSON
-            a.properties | set: {a: "${pool}"}   | {name: a, settings: {pol: 80}} | did you mean 'pool'
             a.properties | set: {a: 1}           | {name: a, settings: {<<: x}}   | << cannot merge
             """)
     void mistakeIsRefused(String name, String step, String tenants, String text) {
-        assertContains(
+        assertHas(
                 assertThrows(RolloutException.class, () -> rollouts.submit(plan(name, step, "pool: 40", tenants)))
                         .getMessage(),
                 text);
@@ -78,22 +79,39 @@ class SetConfigurationTest extends LocalDriver {
             a.properties    | set: {a: "${pool}"} | {name: a, settings: {pool2: 1}} | nothing uses the tenant's setting 'pool2'
             a.properties    | set: {a: }          | a | line 3 has a key without a value
             b.properties    | set: {a: 1}         | a | does not exist, so the step creates it with only the keys
+            a.properties | set: {a: "${pool}"}   | {name: a, settings: {pol: 80}} | did you mean 'pool'
             no/a.properties | set: {a: 1}         | a | the folder of
             """)
     void doubtIsAWarningInTheDryRunAndAtSubmission(String name, String step, String tenants, String text)
             throws Exception {
         write("a.properties", "");
         Plan plan = plan(name, step, "pool: 40", tenants);
-        assertContains(rollouts.check(plan).warnings().toString(), text);
+        assertHas(rollouts.check(plan).warnings().toString(), text);
         Rollout rollout = rollouts.submit(plan);
-        assertContains(rollout.warnings().toString(), text);
+        assertHas(rollout.warnings().toString(), text);
         rollout.await();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"''|h=1,2|1", "lists-in-brackets: yes|h=[1, 2]|0"})
+    void aListInATextIsJoinedWithAWarningUnlessThePlanChooses(String option, String after, int warnings)
+            throws Exception {
+        Path file = write("a.toml", "");
+
+        Rollout rollout = rollouts.submit(
+                new Plan(plan("a.toml", "content: 'h=${h}'", "h: [1, 2]", "a").text() + option));
+
+        assertEnds(RolloutState.COMPLETED, rollout);
+        assertEquals(after, Files.readString(file));
+        assertEquals(warnings, rollout.warnings().size());
     }
 
     @Test
     void dryRunWarnsOfAnIndexWithoutAList() throws Exception {
         write("a.json", "{}");
-        assertContains(
+        assertHas(
                 rollouts.check(plan("a.json", "set: {'s[0].p': 1}", "", "a"))
                         .warnings()
                         .toString(),
@@ -103,7 +121,7 @@ class SetConfigurationTest extends LocalDriver {
     @Test
     void noBreakSpaceIsNamed() {
         String text = plan("a.json", "set: {a: 1}", "", "a").text().replaceFirst("name: ", "name:\u00A0");
-        assertContains(
+        assertHas(
                 assertThrows(RolloutException.class, () -> rollouts.submit(new Plan(text)))
                         .getMessage(),
                 "line 1 has a non-breaking space");
@@ -116,12 +134,12 @@ class SetConfigurationTest extends LocalDriver {
                 new Plan(plan("sub/a.properties", "set: {a: 2}", "", "a").text() + "waves: [{wave: 1, approval: yes}]");
         Rollout waiting = rollouts.submit(plan);
         Files.createSymbolicLink(folder.resolve("sub"), outside);
-        assertContains(
+        assertHas(
                 assertThrows(RolloutException.class, () -> rollouts.preview(plan))
                         .getMessage(),
                 "leads through a symbolic link");
         waiting.approve();
-        assertContains(assertEnds(RolloutState.FAILED, waiting).detail(), "leads through a symbolic link");
+        assertHas(assertEnds(RolloutState.FAILED, waiting).detail(), "leads through a symbolic link");
         assertEquals("a=1", Files.readString(file));
     }
 
@@ -154,7 +172,7 @@ class SetConfigurationTest extends LocalDriver {
         String shown = rollouts.preview(plan).toString();
         assertFalse(shown.contains("made-up"), shown);
         assertEquals(step.startsWith("content") && before.contains("pool"), shown.contains("pool"), shown);
-        assertContains(rollouts.checkShowingSecrets(plan).toString(), "made-up");
+        assertHas(rollouts.checkShowingSecrets(plan).toString(), "made-up");
     }
 
     @Test
@@ -163,8 +181,7 @@ class SetConfigurationTest extends LocalDriver {
         assertEquals(
                 List.of(Optional.of("line 1: a=1\nline 252: pool=1"), Optional.of("line 1: a=2\nline 252: pool=2")),
                 change("a=1\n" + comments + "pool=1", "a=2\n" + comments + "pool=2"));
-        assertContains(
-                change("x".repeat(3000) + "old", "x".repeat(3000) + "new").toString(), "xold]", "xnew]");
+        assertHas(change("x".repeat(3000) + "old", "x".repeat(3000) + "new").toString(), "xold]", "xnew]");
     }
 
     private List<Optional<String>> change(String before, String after) throws Exception {

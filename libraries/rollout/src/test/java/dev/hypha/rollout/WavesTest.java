@@ -1,6 +1,7 @@
 package dev.hypha.rollout;
 
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -62,17 +63,17 @@ class WavesTest extends LocalDriver {
         switch (state) {
             case "cancelled" -> rollout.only("a").cancel();
             case "rolled back" -> rollout.only("a").rollBack();
-            default -> assertContains(refusal(rollout::skip), "needs the names");
+            default -> assertHas(refusal(rollout::skip), "needs the names");
         }
         assertEquals(
                 "waits for wave 1 (a: " + state + ")", rollout.await().task("b").detail());
         rollout.only("a").skip();
-        assertContains(assertEnds(RolloutState.COMPLETED, rollout).detail(), "skipped");
+        assertHas(assertEnds(RolloutState.COMPLETED, rollout).detail(), "skipped");
         assertEquals(
                 Map.of("completed", 1, "skipped", 1), rollout.status().plan().tasks());
         rollout.rollBack();
         assertEnds(RolloutState.ROLLED_BACK, rollout);
-        assertContains(ran.toString(), "-a1", "-b1");
+        assertHas(ran.toString(), "-a1", "-b1");
     }
 
     @Test
@@ -99,10 +100,10 @@ class WavesTest extends LocalDriver {
         Rollout rollout = submit(
                 "a, {name: b, wave: 2}, {name: c, wave: 3}",
                 "waves: [{wave: 2, approval: true}, {wave: 3, approval: true}]");
-        assertContains(refusal(rollout::approve), "not its turn");
+        assertHas(refusal(rollout::approve), "not its turn");
         release.countDown();
         assertEnds(RolloutState.PAUSED, rollout);
-        assertContains(refusal(() -> rollout.only("b").resume()), "hypha plan approve");
+        assertHas(refusal(() -> rollout.only("b").resume()), "hypha plan approve");
         rollout.pause();
         rollout.resume();
         assertEquals(
@@ -138,7 +139,7 @@ class WavesTest extends LocalDriver {
 
     @Test
     void gatesMustFitTheWaves() {
-        assertContains(
+        assertHas(
                 refusal(() -> submit("a", "waves: [{wave: 1, wait: 1m}, {wave: 2, approval: true}, {wait: 1m}]")),
                 "wave 1 is the first",
                 "no tenant is in that wave",
@@ -153,10 +154,10 @@ class WavesTest extends LocalDriver {
         failAt("a2");
         rollout.retry(Retry.FROM_CHECKPOINT);
         PlanStatus.TenantStatus task = assertEnds(RolloutState.FAILED, rollout);
-        assertContains(task.detail(), "(retry 1 of 1)");
+        assertHas(task.detail(), "(retry 1 of 1)");
         assertEquals(List.of("cancel", "rollback", "skip"), task.orders());
-        assertContains(refusal(() -> rollout.retry(Retry.AFRESH)), "max-retries, which is 1");
-        assertContains(lastDetails(rollout, RolloutEvent.Kind.TASK_RETRIED).get("by"), System.getProperty("user.name"));
+        assertHas(refusal(() -> rollout.retry(Retry.AFRESH)), "max-retries, which is 1");
+        assertHas(lastDetails(rollout, RolloutEvent.Kind.TASK_RETRIED).get("by"), System.getProperty("user.name"));
         assertEquals(
                 Map.of("stage", "two", "stagesDone", "1", "stages", "2", "retry", "1"),
                 lastDetails(rollout, RolloutEvent.Kind.TASK_FAILED));

@@ -12,9 +12,15 @@ import java.util.stream.Stream;
 @SuppressWarnings("UnusedTypeParameter") // it lets the compiler match the type with its stream
 public final class DataType<T> {
     private final JavaType type;
+    private final StreamDefaults defaults;
 
     private DataType(JavaType type) {
+        this(type, StreamDefaults.CURRENT);
+    }
+
+    private DataType(JavaType type, StreamDefaults defaults) {
         this.type = type;
+        this.defaults = defaults;
     }
 
     /// A type without type arguments.
@@ -39,6 +45,16 @@ public final class DataType<T> {
     /// The whole type, in a form that Jackson accepts.
     public Type type() {
         return type;
+    }
+
+    /// The defaults by which a source or a sink that gets this type reads or writes its values.
+    public StreamDefaults defaults() {
+        return defaults;
+    }
+
+    /// The same type for the sources and sinks of a job with some defaults.
+    public DataType<T> with(StreamDefaults other) {
+        return new DataType<>(type, other);
     }
 
     Codec codec() {

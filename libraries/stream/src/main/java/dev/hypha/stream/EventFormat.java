@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class EventFormat {
     /// Fields have the record's names. Times are ISO 8601, or milliseconds since 1970.
     public static final EventFormat DEFAULT =
-            new EventFormat(TimeUnit.MILLISECONDS, Optional.empty(), Optional.empty(), Map.of());
+            new EventFormat(Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
 
     private static final Map<String, TimeUnit> UNITS = Map.of(
             "s",
@@ -34,12 +34,13 @@ public final class EventFormat {
             "ns",
             TimeUnit.NANOSECONDS);
 
-    private final TimeUnit unit;
+    private final Optional<TimeUnit> unit;
     private final Optional<String> pattern;
     private final Optional<ZoneId> zone;
     private final Map<String, String> names;
 
-    private EventFormat(TimeUnit unit, Optional<String> pattern, Optional<ZoneId> zone, Map<String, String> names) {
+    private EventFormat(
+            Optional<TimeUnit> unit, Optional<String> pattern, Optional<ZoneId> zone, Map<String, String> names) {
         this.unit = unit;
         this.pattern = pattern;
         this.zone = zone;
@@ -59,7 +60,9 @@ public final class EventFormat {
             options.problem(
                     "time-unit", "must be seconds, milliseconds, microseconds or nanoseconds, was '" + unit + "'");
         }
-        format = known.map(format::timeUnit).orElse(format);
+        format = known.filter(_ -> options.value("time-unit").isPresent())
+                .map(format::timeUnit)
+                .orElse(format);
         String pattern = options.text("time-pattern", "");
         format = pattern.isEmpty() ? format : format.timePattern(pattern);
         String zone = options.text("time-zone", "");
@@ -76,7 +79,7 @@ public final class EventFormat {
 
     /// Sets the unit of times that are numbers since 1970. Seconds may have decimals.
     public EventFormat timeUnit(TimeUnit unit) {
-        return new EventFormat(unit, pattern, zone, names);
+        return new EventFormat(Optional.of(unit), pattern, zone, names);
     }
 
     /// Sets a pattern of `DateTimeFormatter` for dates and times, such as `dd/MMM/yyyy:HH:mm:ss Z`. Names of months are
@@ -109,7 +112,12 @@ public final class EventFormat {
 
     /// The unit of times that are numbers.
     public TimeUnit timeUnit() {
-        return unit;
+        return unit.orElse(TimeUnit.MILLISECONDS);
+    }
+
+    /// Whether that unit was set.
+    public boolean hasTimeUnit() {
+        return unit.isPresent();
     }
 
     /// The pattern of dates and times, if one is set.

@@ -42,6 +42,7 @@ final class SpecReader {
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Options top;
+    private final Optional<StreamDefaults> defaults;
     final String name;
     final Delivery delivery;
     final Staffing staffing;
@@ -61,6 +62,12 @@ final class SpecReader {
                         top.text("delivery", Delivery.AT_LEAST_ONCE.word()),
                         Stream.of(Delivery.values()).collect(Collectors.toMap(Delivery::word, each -> each)))
                 .orElse(Delivery.AT_LEAST_ONCE);
+        defaults = top.value("defaults")
+                .flatMap(word -> choose(
+                        top,
+                        "defaults",
+                        word.toString(),
+                        Map.of("current", StreamDefaults.CURRENT, "second-release", StreamDefaults.SECOND_RELEASE)));
         Options execution = section("execution");
         staffing = new Staffing(
                 execution.number("workers", 1, Partitions.COUNT, 1),
@@ -133,6 +140,7 @@ final class SpecReader {
         if (!problems.isEmpty()) {
             throw Plan.mistake(String.join("; ", problems));
         }
+        plan.orElseThrow().choose(defaults);
         PlanCheck.check(plan.orElseThrow(), delivery);
         return new Parts(plan.orElseThrow(), state.orElseThrow());
     }
@@ -201,7 +209,9 @@ final class SpecReader {
             options.problem(
                     key,
                     "must be one of " + new TreeSet<>(all.keySet()) + ", was '" + word + "'"
-                            + (key.equals("delivery") ? "" : " (others need a jar with their StreamExtension)"));
+                            + (Set.of("delivery", "defaults").contains(key)
+                                    ? ""
+                                    : " (others need a jar with their StreamExtension)"));
         }
         return chosen;
     }

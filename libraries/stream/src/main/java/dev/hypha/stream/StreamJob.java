@@ -46,6 +46,7 @@ public final class StreamJob {
     private String savepoint = "";
     private long duplicatesFrom;
     private boolean resetsEventTime;
+    private Optional<StreamDefaults> defaults = Optional.empty();
 
     private StreamJob(StreamProgram program) {
         this.program = program;
@@ -81,6 +82,12 @@ public final class StreamJob {
     /// Each such result is written to a file of JSON in the folder, with the reason.
     public StreamJob refusedTo(String output, Path folder) {
         refusedFolders.put(output, folder);
+        return this;
+    }
+
+    /// Sets what the job does where releases differ. Otherwise it keeps the defaults of its checkpoint.
+    public StreamJob defaults(StreamDefaults chosen) {
+        defaults = Optional.of(chosen);
         return this;
     }
 
@@ -151,6 +158,7 @@ public final class StreamJob {
         plan.sources().putAll(sources);
         plan.sinks().putAll(sinks);
         plan.refusedFolders().putAll(refusedFolders);
+        plan.choose(defaults);
         PlanCheck.check(plan, delivery);
         return new Job(
                 name,

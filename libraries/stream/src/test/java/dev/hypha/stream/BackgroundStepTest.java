@@ -1,9 +1,9 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -126,7 +126,7 @@ class BackgroundStepTest {
                     Eventually.await(job::progress, it -> it.events() == 5000).checkpoint();
             StreamProgress waiting = Eventually.await(job::progress, it -> it.checkpoint() > first + 2);
             assertEquals(0, waiting.published());
-            assertContains("its function is still working in the background", waiting.explanation());
+            assertHas(waiting.explanation(), "its function is still working in the background");
 
             mayReturn.countDown();
             assertEquals(5000, job.join().published());
@@ -161,8 +161,8 @@ class BackgroundStepTest {
         assertEquals(List.of(3L, 1L), List.of(done.published(), done.recoveries()));
 
         StreamJob failing = job(1, (view, context) -> context.update(1 / view.user()));
-        assertContains(
-                "state 'slow' threw java.lang.ArithmeticException",
-                assertThrows(StreamException.class, () -> failing.start().join()));
+        assertHas(
+                assertThrows(StreamException.class, () -> failing.start().join()),
+                "state 'slow' threw java.lang.ArithmeticException");
     }
 }

@@ -1,7 +1,6 @@
 package dev.hypha.stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,9 +22,5 @@ public final class Bags {
                         .limit(5)
                         .toList(),
                 context + ": too many or too few, with " + actual.size() + " of " + expected.size());
-    }
-
-    public static void assertContains(String part, Object whole) {
-        assertTrue(whole.toString().contains(part), "'" + part + "' is not in: " + whole);
     }
 }

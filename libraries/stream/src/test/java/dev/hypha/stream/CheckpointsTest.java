@@ -1,7 +1,7 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -136,7 +136,7 @@ class CheckpointsTest {
         });
         try (RunningStream job = job().exactlyOnce(full, Duration.ofHours(1)).start()) {
             feed(job, 0, 10);
-            assertContains("the disk is full", assertThrows(StreamException.class, () -> feed(job, 10, 20)));
+            assertHas(assertThrows(StreamException.class, () -> feed(job, 10, 20)), "the disk is full");
         }
         assertPublished(20);
         source.endAll();
@@ -182,7 +182,7 @@ class CheckpointsTest {
                 StreamException.class,
                 () -> job().acceptDuplicatesFrom(1).start().join());
         assertEquals(StreamException.Kind.CHECKPOINT, refusal.kind());
-        assertContains("--accept-duplicates 2", refusal);
+        assertHas(refusal, "--accept-duplicates 2");
         assertPublished(20);
 
         job().acceptDuplicatesFrom(2).start().join();
@@ -207,18 +207,16 @@ class CheckpointsTest {
         try (RunningStream job = job().start()) {
             feed(job, 0, 10);
             assertEquals(2, job.savepoint("before"));
-            assertContains("exists", assertThrows(StreamException.class, () -> job.savepoint("before")));
+            assertHas(assertThrows(StreamException.class, () -> job.savepoint("before")), "exists");
             feed(job, 0, 12);
         }
         source.endAll();
-        assertContains(
-                "it has [before]",
-                assertThrows(StreamException.class, () -> job().from("befor").dryRun()));
-        assertContains(
-                "already has the results of checkpoint 3",
+        assertHas(assertThrows(StreamException.class, () -> job().from("befor").dryRun()), "it has [before]");
+        assertHas(
                 assertThrows(
                         StreamException.class,
-                        () -> job().from("before").start().join()));
+                        () -> job().from("before").start().join()),
+                "already has the results of checkpoint 3");
         MemorySink other = new MemorySink();
         for (int run = 0; run < 2; run++) {
             job().named("copy").from("before").sink("out", other).start().join();

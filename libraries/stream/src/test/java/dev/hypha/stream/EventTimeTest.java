@@ -1,9 +1,9 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,9 +82,9 @@ class EventTimeTest {
             job.send("views", 0, View.of("/a", 1, 1));
             IntStream.range(0, 4).forEach(partition -> job.send("views", partition, View.of("/a", 1, 61)));
             job.advance(ofSeconds(1));
-            assertContains(
-                    "has only reached 1970-01-01T00:01:01Z and must reach 1970-01-01T00:01:05Z",
-                    job.progress().explanation());
+            assertHas(
+                    job.progress().explanation(),
+                    "has only reached 1970-01-01T00:01:01Z and must reach 1970-01-01T00:01:05Z");
 
             IntStream.range(0, 4).forEach(partition -> job.send("views", partition, View.of("/a", 1, 65)));
             job.advance(ofSeconds(1));
@@ -100,26 +101,22 @@ class EventTimeTest {
             job.advance(ofSeconds(5));
             job.send("views", 1, View.of("/a", 1, 2));
             job.advance(ofSeconds(4));
-            assertContains(
-                    "partition 0 of the input 'views' has had no event yet",
-                    job.progress().explanation());
+            assertHas(job.progress().explanation(), "partition 0 of the input 'views' has had no event yet");
             job.send("views", 3, View.of("/a", 1, 61));
             job.loseWorker();
             job.advance(ofSeconds(5));
             assertEquals(List.of(), job.received("counts"));
-            assertContains(
-                    "partition 1 of the input 'views' has only reached 1970-01-01T00:00:02Z; it is left out if it stays silent for another 1 s",
-                    job.progress().explanation());
+            assertHas(
+                    job.progress().explanation(),
+                    "partition 1 of the input 'views' has only reached 1970-01-01T00:00:02Z; it is left out if it stays silent for another 1 s");
 
             job.advance(ofSeconds(1));
             assertEquals(List.of(count(0, 2)), job.received("counts"));
-            assertContains(
-                    "no longer wait for partition 0, partition 1 of the input 'views'",
-                    job.progress().explanation());
+            assertHas(job.progress().explanation(), "no longer wait for partition 0, partition 1 of the input 'views'");
 
             job.send("views", 1, View.of("/a", 1, 60));
             job.advance(ofSeconds(58));
-            assertContains("the clock needs another 1 s", job.progress().explanation());
+            assertHas(job.progress().explanation(), "the clock needs another 1 s");
             job.loseDriver();
             job.advance(ofSeconds(1));
             assertEquals(List.of(count(0, 2), count(1, 2)), job.received("counts"));
@@ -151,7 +148,7 @@ class EventTimeTest {
                 job.send("views", View.of("/a", 1, 1));
                 job.advance(Duration.ofDays(400));
                 assertEquals(List.of(), job.received("counts"));
-                assertContains("the program waits for", job.progress().explanation());
+                assertHas(job.progress().explanation(), "the program waits for");
             }
         }
     }
@@ -269,7 +266,7 @@ class EventTimeTest {
             job.run();
             job.send("views", View.of("/a", 1, 1));
             job.run();
-            assertContains("Late events at 'n': 1, in no result", job.progress().explanation());
+            assertHas(job.progress().explanation(), "Late events at 'n': 1, in no result");
             job.upgrade((in, out) -> minutes(in.events("views", View.class))
                     .failOnLate()
                     .count("n")
@@ -286,9 +283,9 @@ class EventTimeTest {
         Broken broken = Broken.of("a.jsonl, line 7", "it is not JSON", new byte[] {-1});
         try (var job = counting(views -> views, 1)) {
             job.send("views", broken);
-            assertContains(
-                    "HYP-STREAM-005 the input 'views' cannot read a.jsonl, line 7",
-                    assertThrows(StreamException.class, job::run));
+            assertHas(
+                    assertThrows(StreamException.class, job::run),
+                    "HYP-STREAM-005 the input 'views' cannot read a.jsonl, line 7");
             job.upgrade((in, out) -> minutes(in.events("views", View.class).brokenTo(out.sink("broken")))
                     .count("n")
                     .to(out.sink("counts")));
@@ -357,12 +354,13 @@ class EventTimeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"America/Los_Angeles", "Asia/Kathmandu"})
+    @Tag("process")
     void berlinsDaysDoNotDependOnTheZoneOfTheJvm(String zone) throws Exception {
-        assertContains(
-                zone + " " + List.of(new Count<>("/a", "2026-03-29", 23), new Count<>("/a", "2026-10-25", 25)),
+        assertHas(
                 JvmCommand.of(OddDays.class)
                         .variables(Map.of("TZ", zone))
                         .start()
-                        .endsWith(0));
+                        .endsWith(0),
+                zone + " " + List.of(new Count<>("/a", "2026-03-29", 23), new Count<>("/a", "2026-10-25", 25)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.stream;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.checkpoint.CheckpointStore;
@@ -31,8 +32,7 @@ public final class HalfPublishedJob {
     /// Runs the job until its first publication, with checkpoints in a folder.
     public static void begin(TransactionalSink<View> sink, Path folder) {
         Generator<View> slow = Generator.of(HalfPublishedJob::view).perSecond(20);
-        Bags.assertContains(
-                "has published", assertThrows(StreamException.class, () -> run(slow, new Doomed(sink), folder)));
+        assertHas(assertThrows(StreamException.class, () -> run(slow, new Doomed(sink), folder)), "has published");
     }
 
     /// Resumes the job, and waits for its end.

@@ -11,6 +11,7 @@ import dev.hypha.stream.spi.TransactionalSink;
 import dev.hypha.testkit.coordination.Eventually;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("trial")
 @Tag("long")
 class HeapTrialTest {
-    private static final boolean IS_FULL = Boolean.getBoolean("hypha.trial");
 
     private static long liveMegabytes() {
         System.gc();
@@ -52,7 +52,7 @@ class HeapTrialTest {
 
     private static void run(JvmCommand program) throws Exception {
         try (ChildJvm jvm = program.optimized()
-                .options("-XX:+ExitOnOutOfMemoryError", "-Dhypha.trial=" + IS_FULL)
+                .options("-XX:+ExitOnOutOfMemoryError", "-Dhypha.trial=" + Trial.FULL)
                 .start()) {
             System.out.println(jvm.endsWith(0));
         }
@@ -76,7 +76,7 @@ class HeapTrialTest {
                                     ? plan.exactlyOnce(store, every)
                                     : plan.atLeastOnce(store, every))
                             .start()) {
-                Instant end = Instant.now().plusSeconds(IS_FULL ? 60 : 0);
+                Instant end = Instant.now().plusSeconds(Trial.size(0, 60));
                 StreamProgress full = Eventually.await(
                         job::progress,
                         it -> it.explanation().toString().contains("The sink of the output 'out' limits the job"));
@@ -121,7 +121,7 @@ class HeapTrialTest {
         private DistinctKeys() {}
 
         public static void main(String[] arguments) throws Exception {
-            long keys = IS_FULL ? 100_000_000 : 8_000_000;
+            long keys = Trial.size(8_000_000, 100_000_000);
             LongAdder sum = new LongAdder();
             StreamProgram program = (in, out) -> in.events(
                             "in",

@@ -1,7 +1,7 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -59,7 +59,7 @@ class NumberKeysTest {
         assertCounts(
                 Map.of(price("1.5", 0), 1, price("1.50", 0), 2, price("100.0", 1), 1, price("1E+2", 1), 1),
                 counting(keyed -> keyed));
-        assertContains("tell 1.5 from 1.50; call ignoringScale()", notes(counting(keyed -> keyed)));
+        assertHas(notes(counting(keyed -> keyed)), "tell 1.5 from 1.50; call ignoringScale()");
     }
 
     @Test

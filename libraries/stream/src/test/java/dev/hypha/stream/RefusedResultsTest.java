@@ -1,16 +1,19 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.FileCheckpointStore;
 import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.internal.simulation.MemorySink;
 import dev.hypha.stream.spi.RefusedResultsException;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.TransactionalSink;
+import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(120)
 class RefusedResultsTest {
@@ -66,6 +71,36 @@ class RefusedResultsTest {
         }
     }
 
+    /// Writes a fixture into a folder: a checkpoint with results, and the files for those that are refused, as a worker
+    /// leaves them that is killed before the next checkpoint.
+    public static void main(String[] arguments) throws Exception {
+        Path live = Fixtures.scratch();
+        try (CheckpointStore files = FileCheckpointStore.open(live)) {
+            StreamJob job = new RefusedResultsTest().job().exactlyOnce(files, ofSeconds(60));
+            assertThrows(StreamException.class, () -> job.start().join());
+            Fixtures.copy(live, Path.of(arguments[0], "store"));
+            job.refusedTo("out", Path.of(arguments[0])).start().join();
+        }
+    }
+
+    static List<Path> fixtures() throws IOException {
+        return Fixtures.named("refused.zip");
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void aResultThatAReleaseHasSetAsideGetsNoSecondFile(Path fixture) throws Exception {
+        Fixtures.unpack(fixture, folder);
+        assertEquals(2, setAside().size());
+
+        try (CheckpointStore files = FileCheckpointStore.open(folder.resolve("store"))) {
+            assertOnlyTheOddOnesAreAside(job().exactlyOnce(files, ofSeconds(60))
+                    .refusedTo("out", folder)
+                    .start()
+                    .join());
+        }
+    }
+
     private StreamJob job() {
         return StreamJob.of((in, out) -> in.events(
                                 "in",
@@ -91,7 +126,7 @@ class RefusedResultsTest {
         assertEquals(Stream.of(1, 3).map("""
                 {"reason":"it is \\"odd\\"; allow that","result":{"page":"/","user":%d,"at":"1970-01-01T00:00:00Z"}}"""::formatted).toList(), setAside());
         assertEquals(List.of(3L, 2L, 0L), List.of(done.published(), done.refused(), done.late()));
-        assertContains("output 'out' has refused: 2, written aside", done.explanation());
+        assertHas(done.explanation(), "output 'out' has refused: 2, written aside");
     }
 
     @Test
@@ -99,8 +134,8 @@ class RefusedResultsTest {
         StreamJob job = job().exactlyOnce(store, ofSeconds(60));
         StreamException ended =
                 assertThrows(StreamException.class, () -> job.start().join());
-        assertContains("refuses the result {\"page\":\"/\",\"user\":1,", ended);
-        assertContains("'sinks.out.refused-to: FOLDER'", ended);
+        assertHas(ended, "refuses the result {\"page\":\"/\",\"user\":1,");
+        assertHas(ended, "'sinks.out.refused-to: FOLDER'");
 
         assertOnlyTheOddOnesAreAside(job.refusedTo("out", folder).start().join());
     }
@@ -117,8 +152,8 @@ class RefusedResultsTest {
         assertEquals(
                 Map.of("out", folder),
                 new SpecReader(StreamSpec.parse(job), "").parts(false).plan().refusedFolders());
-        assertContains(
-                "names the output 'typo'",
-                assertThrows(StreamException.class, job().refusedTo("typo", folder)::dryRun));
+        assertHas(
+                assertThrows(StreamException.class, job().refusedTo("typo", folder)::dryRun),
+                "names the output 'typo'");
     }
 }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The data that releases have stored, in the resources of the module whose tests run. `compatibility/write-fixtures`
-/// makes it.
+/// The data that releases have stored, in the resources of the module whose tests run.
+/// `testing/compatibility/write-fixtures` makes it.
 public final class Releases {
     /// The source of the names of all releases, for a parameterized test.
     public static final String ALL = "dev.hypha.stream.Releases#all";

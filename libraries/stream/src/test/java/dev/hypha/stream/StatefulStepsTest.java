@@ -1,10 +1,10 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
 import static dev.hypha.stream.ViewColumns.USER;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -186,9 +186,9 @@ class StatefulStepsTest {
                         all -> whole(all)
                                 .sumOfDecimals("sum", _ -> new BigDecimal("0.1"))
                                 .map(BigDecimal.class, Result::value)));
-        assertContains(
-                "and the aggregates give [Long]",
-                assertThrows(StreamException.class, () -> Aggregate.all(Figures.class, List.of(Aggregate.count()))));
+        assertHas(
+                assertThrows(StreamException.class, () -> Aggregate.all(Figures.class, List.of(Aggregate.count()))),
+                "and the aggregates give [Long]");
     }
 
     @Test

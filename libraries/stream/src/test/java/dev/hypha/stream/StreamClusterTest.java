@@ -1,7 +1,7 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,7 +86,7 @@ class StreamClusterTest {
 
     @Test
     void pausedWithTwoWorkersItResumesWithThreeAndOne() throws Exception {
-        assertContains("The next result of 'n' is due", feed(2).explanation());
+        assertHas(feed(2).explanation(), "The next result of 'n' is due");
         assertEquals(Map.of("views", 100L), metric("events"));
         Eventually.await(() -> metric("read"), Map.of("views", 100L)::equals);
         assertEquals(Map.of("views", 0L), metric("results.waiting"));
@@ -95,9 +95,9 @@ class StreamClusterTest {
                 StreamCluster.submit(cluster.client(), spec("n"), "key")
                         .status()
                         .attempt());
-        assertContains(
-                "pause it before",
-                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("n"))));
+        assertHas(
+                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("n"))),
+                "pause it before");
         for (int workers : List.of(3, 1)) {
             job.pause();
             job.awaitRest();
@@ -113,9 +113,9 @@ class StreamClusterTest {
                 StreamCluster.dryRun(cluster.client(), spec("m")).states().stream()
                         .map(StreamPreview.State::verdict)
                         .toList());
-        assertContains(
-                "the state 'n' does not fit",
-                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("m"))));
+        assertHas(
+                assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("m"))),
+                "the state 'n' does not fit");
         assertEquals(
                 StreamException.Kind.PROGRAM,
                 assertThrows(StreamException.class, () -> StreamCluster.submit(cluster.client(), spec("a/b")))
@@ -127,14 +127,14 @@ class StreamClusterTest {
         finish();
         // The sink now has results that came after the savepoint.
         StreamCluster.submit(cluster.client(), spec("n").from("last"));
-        assertContains("--accept-duplicates " + saved, assertThrows(StreamException.class, job::join));
+        assertHas(assertThrows(StreamException.class, job::join), "--accept-duplicates " + saved);
         job.resume(spec -> spec.acceptDuplicatesFrom(saved));
         job.join();
         assertEquals(300, TestParts.SINKS.get(folder.toString()).received().size());
-        assertContains(
-                "already keeps its records",
+        assertHas(
                 assertThrows(
-                        StreamException.class, () -> StreamCluster.startMaster(cluster.client(), "memory", Map.of())));
+                        StreamException.class, () -> StreamCluster.startMaster(cluster.client(), "memory", Map.of())),
+                "already keeps its records");
         job.deleteSavepoint("last");
         assertEquals(List.of(), job.savepoints());
     }
@@ -166,7 +166,6 @@ class StreamClusterTest {
     @Test
     void theCauseOfAFailureReachesTheClient() {
         source.send(1, Broken.of("line 3", "it is no JSON", new byte[0]));
-        assertContains(
-                "HYP-STREAM-005 the input 'in' cannot read line 3", assertThrows(StreamException.class, job::join));
+        assertHas(assertThrows(StreamException.class, job::join), "HYP-STREAM-005 the input 'in' cannot read line 3");
     }
 }

@@ -1,10 +1,10 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
 import static dev.hypha.stream.ViewColumns.USER;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -52,8 +52,7 @@ class StreamJobTest {
     }
 
     private static void assertFails(String message, StreamJob job) {
-        assertContains(
-                message, assertThrows(StreamException.class, () -> job.start().join()));
+        assertHas(assertThrows(StreamException.class, () -> job.start().join()), message);
     }
 
     private static void assertExplains(String sentence, StreamJob plan) throws Exception {
@@ -124,7 +123,7 @@ class StreamJobTest {
                 (in, out) -> in.events("in", Long.class).to(out.sink("out")), 1, Delivery.AT_LEAST_ONCE, () -> {
                     throw new IOException("no disk");
                 })) {
-            assertContains("20 times in a row without progress", assertThrows(StreamException.class, job::run));
+            assertHas(assertThrows(StreamException.class, job::run), "20 times in a row without progress");
         }
     }
 

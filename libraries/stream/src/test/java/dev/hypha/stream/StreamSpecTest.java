@@ -1,6 +1,6 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,7 +57,7 @@ class StreamSpecTest {
                         "sinks.out.id is missing",
                         "execution.workers must be",
                         "checkpoint is missing")
-                .forEach(part -> assertContains(part, refusal));
+                .forEach(part -> assertHas(refusal, part));
     }
 
     @Test
@@ -92,7 +92,7 @@ class StreamSpecTest {
     void aSelectorThatYamlTakesForATagIsRefused() {
         String text = "program: count\nexecution:\n  selector:\t!spot\n";
         assertTrue(StreamSpec.isStream(text));
-        assertContains("line 3 has '!spot'", assertThrows(StreamException.class, () -> StreamSpec.parse(text)));
+        assertHas(assertThrows(StreamException.class, () -> StreamSpec.parse(text)), "line 3 has '!spot'");
     }
 
     @Test
@@ -113,7 +113,7 @@ class StreamSpecTest {
                 """);
         StreamException refusal = assertThrows(StreamException.class, spec::dryRun);
         Stream.of("sources.in.path must", "sinks.out.path must", "checkpoint.path must")
-                .forEach(part -> assertContains(part, refusal));
+                .forEach(part -> assertHas(refusal, part));
         assertEquals(1, new SpecReader(spec, "").parts(true).plan().sinks().size());
     }
 }

@@ -1,8 +1,8 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -153,10 +153,10 @@ class UpdatedWindowsTest {
                 .window(Windows.tumbling(ofSeconds(1)))
                 .count("m");
 
-        assertContains(
-                "cannot update sessions", assertThrows(StreamException.class, () -> StreamSimulation.of(sessions, 1)));
-        assertContains(
-                "running results have no times",
-                assertThrows(StreamException.class, () -> StreamSimulation.of(twice, 1)));
+        assertHas(
+                assertThrows(StreamException.class, () -> StreamSimulation.of(sessions, 1)), "cannot update sessions");
+        assertHas(
+                assertThrows(StreamException.class, () -> StreamSimulation.of(twice, 1)),
+                "running results have no times");
     }
 }

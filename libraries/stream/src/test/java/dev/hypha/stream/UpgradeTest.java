@@ -1,9 +1,9 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
 import static dev.hypha.stream.ViewColumns.USER;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -90,9 +90,9 @@ class UpgradeTest {
                                     .window(HOURS)
                                     .collect("visits")
                                     .to(out.sink("out")))
-                    .forEach((reason, program) -> assertContains(
-                            "the state 'visits' does not fit: " + reason,
-                            assertThrows(StreamException.class, () -> job.upgrade(program))));
+                    .forEach((reason, program) -> assertHas(
+                            assertThrows(StreamException.class, () -> job.upgrade(program)),
+                            "the state 'visits' does not fit: " + reason));
             job.finish();
             assertEquals(List.of(new Visit("/a", 1)), job.received("out"));
         }

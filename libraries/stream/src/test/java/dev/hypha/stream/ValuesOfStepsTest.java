@@ -1,9 +1,9 @@
 package dev.hypha.stream;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.stream.ViewColumns.AT;
 import static dev.hypha.stream.ViewColumns.PAGE;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -120,14 +120,14 @@ class ValuesOfStepsTest {
     void anOverflowNamesItsKeyAndTime() {
         for (Windows<Window> windows :
                 List.of(MINUTES, Windows.sessions(ofSeconds(60)), Windows.sliding(ofSeconds(60), ofSeconds(1)))) {
-            assertContains(
-                    "the sum of the state 'total' for the key '/big' exceeds 64 bits in the window that contains 1970-01-01T00:00:0",
+            assertHas(
                     assertThrows(
                             StreamException.class,
                             () -> results(
                                     views -> views.window(windows).sum("total", View::user),
                                     View.of("/big", Long.MAX_VALUE, 1),
-                                    View.of("/big", 1, 2))));
+                                    View.of("/big", 1, 2))),
+                    "the sum of the state 'total' for the key '/big' exceeds 64 bits in the window that contains 1970-01-01T00:00:0");
         }
     }
 

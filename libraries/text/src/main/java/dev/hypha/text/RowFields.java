@@ -2,7 +2,7 @@ package dev.hypha.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,12 +35,12 @@ public final class RowFields {
             throw new IllegalArgumentException(
                     "a quote is not closed, or closed before its field ends; double the quotes within quotes");
         }
-        String[] fields = new String[row.size()];
-        for (int field = 0; field < fields.length; field++) {
+        List<String> fields = new ArrayList<>(row.size());
+        for (int field = 0; field < row.size(); field++) {
             String text = new String(row.bytes(), row.begin(field), row.end(field) - row.begin(field), UTF_8);
-            fields[field] = row.isQuoted(field) ? text.replace("\"\"", "\"") : Texts.trimmed(text);
+            fields.add(row.isQuoted(field) ? text.replace("\"\"", "\"") : Texts.trimmed(text));
         }
-        return Arrays.asList(fields);
+        return fields;
     }
 
     /// Returns a number with a point as its decimal sign, and with all its digits.

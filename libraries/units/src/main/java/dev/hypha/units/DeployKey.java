@@ -1,32 +1,15 @@
 package dev.hypha.units;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.hypha.security.internal.Ed25519;
 import dev.hypha.spi.FileTrouble;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.interfaces.EdECPrivateKey;
-import java.security.spec.NamedParameterSpec;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 
 /// An Ed25519 key that signs changes to units. Whoever has it can run any code on the nodes that trust it.
 public final class DeployKey {
-    private static final String ALGORITHM = "Ed25519";
-    private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
-    private static final String END = "-----END PRIVATE KEY-----";
-    private static final int FILE_BYTES_MAX = 1 << 14;
 
     private final KeyPair pair;
 
@@ -38,17 +21,7 @@ public final class DeployKey {
     ///
     /// @return a key that is only in memory
     public static DeployKey generate() {
-        return from(new SecureRandom());
-    }
-
-    private static DeployKey from(SecureRandom seeds) {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM, "SunEC");
-            generator.initialize(NamedParameterSpec.ED25519, seeds);
-            return new DeployKey(generator.generateKeyPair());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK has no Ed25519", e);
-        }
+        return new DeployKey(Ed25519.generate());
     }
 
     /// Uses an existing key.
@@ -56,20 +29,9 @@ public final class DeployKey {
     /// @param key a private key of Ed25519
     /// @return the key for deployments
     public static DeployKey of(PrivateKey key) {
-        if (!(key instanceof EdECPrivateKey edwards)
-                || !edwards.getParams().getName().equals(ALGORITHM)) {
-            throw new UnitException("HYP-UNIT-009 a key for deploying is of Ed25519, was " + key.getAlgorithm());
-        }
-        byte[] seed = edwards.getBytes().orElseThrow();
-        // The JDK derives a public key only when it generates a pair.
-        return from(new SecureRandom() {
-            private static final long serialVersionUID = 1;
-
-            @Override
-            public void nextBytes(byte[] bytes) {
-                System.arraycopy(seed, 0, bytes, 0, bytes.length);
-            }
-        });
+        return new DeployKey(Ed25519.pairOf(key)
+                .orElseThrow(() -> new UnitException(
+                        "HYP-UNIT-009 a key for deploying is of Ed25519, was " + key.getAlgorithm())));
     }
 
     /// Reads a file of [#write], or of `openssl genpkey -algorithm ed25519`.
@@ -78,23 +40,17 @@ public final class DeployKey {
     /// @return the key
     /// @throws UnitException if the file cannot be read, or has no such key
     public static DeployKey read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            // Without zeros, UTF-16 and UTF-32 are ASCII here.
-            String text = new String(in.readNBytes(FILE_BYTES_MAX), ISO_8859_1).replace("\0", "");
-            int begin = text.indexOf(BEGIN);
-            int end = text.indexOf(END);
-            if (begin >= 0 && end > begin) {
-                byte[] encoded = Base64.getMimeDecoder().decode(text.substring(begin + BEGIN.length(), end));
-                return of(KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(encoded)));
-            }
+        try {
+            return new DeployKey(
+                    Ed25519.read(file)
+                            .orElseThrow(
+                                    () -> new UnitException(
+                                            "HYP-UNIT-009 " + file
+                                                    + " is no private key of Ed25519 in PEM without a passphrase; 'hypha unit keygen' makes one")));
         } catch (IOException e) {
             throw new UnitException("HYP-UNIT-009 the key " + file + " cannot be read: " + FileTrouble.of(e)
                     + "; 'hypha unit keygen' makes one");
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            // It is a key of another kind, or damaged.
         }
-        throw new UnitException("HYP-UNIT-009 " + file + " is no private key of Ed25519 in PEM without a passphrase;"
-                + " 'hypha unit keygen' makes one");
     }
 
     /// Writes the key to a new file that only its owner can read.
@@ -103,15 +59,7 @@ public final class DeployKey {
     /// @throws UnitException if it exists, or cannot be written
     public void write(Path file) {
         try {
-            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            } else {
-                Files.createFile(file);
-            }
-            String encoded =
-                    Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded());
-            Files.writeString(file, BEGIN + "\n" + encoded + "\n" + END + "\n");
+            Ed25519.write(file, pair.getPrivate());
         } catch (FileAlreadyExistsException e) {
             throw new UnitException("HYP-UNIT-009 " + file + " exists, and a key is never replaced; name another file");
         } catch (IOException e) {
@@ -123,18 +71,11 @@ public final class DeployKey {
     ///
     /// @return one line, which is no secret
     public String publicKey() {
-        return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
+        return Ed25519.text(pair.getPublic());
     }
 
-    byte[] sign(byte[] content) {
-        try {
-            Signature signature = Signature.getInstance(ALGORITHM);
-            signature.initSign(pair.getPrivate());
-            signature.update(content);
-            return signature.sign();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK cannot sign with Ed25519", e);
-        }
+    String sign(byte[] content) {
+        return Ed25519.sign(pair.getPrivate(), content);
     }
 
     @Override

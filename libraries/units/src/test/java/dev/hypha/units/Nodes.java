@@ -1,8 +1,8 @@
 package dev.hypha.units;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
@@ -96,10 +96,6 @@ record Nodes(TestCluster cluster, DeployKey key, Path folder) implements AutoClo
 
     static void assertRefused(Executable change, String... parts) {
         assertHas(assertThrows(UnitException.class, change).getMessage(), parts);
-    }
-
-    static void assertHas(String text, String... parts) {
-        Stream.of(parts).forEach(part -> assertTrue(text.contains(part), text));
     }
 
     List<String> states(String version) throws InterruptedException {

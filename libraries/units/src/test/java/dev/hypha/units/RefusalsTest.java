@@ -1,5 +1,6 @@
 package dev.hypha.units;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.assertRefused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -233,7 +234,7 @@ class RefusalsTest {
     @Test
     void aTrustedKeyThatIsNoPublicKeyStopsTheStart() throws IOException {
         Path file = Files.writeString(folder.resolve("node.yaml"), "units: {trusted-keys: [deploy.key]}");
-        Nodes.assertHas(
+        assertHas(
                 assertThrows(ConfigException.class, () -> ClusterConfig.load(file, Map.of()))
                         .getMessage(),
                 "units.trusted-keys",

@@ -1,7 +1,7 @@
 package dev.hypha.units;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.ORDER;
-import static dev.hypha.units.Nodes.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.blobs.Share;
@@ -9,6 +9,7 @@ import dev.hypha.blobs.Sharing;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitHost;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -27,9 +28,10 @@ import shop.ShopCalls;
 /// A version that is removed leaves nothing in memory.
 @Tag("trial")
 @Timeout(900)
+@Tag("large")
 class UnloadingTest {
     /// More than the versions of a record that one codec reads.
-    private static final int VERSIONS = Boolean.getBoolean("hypha.trial") ? 200 : 19;
+    private static final int VERSIONS = Trial.size(19, 200);
 
     @TempDir
     private Path folder;

@@ -1,7 +1,7 @@
 package dev.hypha.units;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.ORDER;
-import static dev.hypha.units.Nodes.assertHas;
 import static dev.hypha.units.Nodes.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ final class Guests {
 
     static Path path(String name) {
         return name.startsWith("words-")
-                ? Path.of("../../samples/src/main/resources/dev/hypha/samples/wasm", name + ".wasm")
+                ? Checkout.file("samples/src/main/resources/dev/hypha/samples/wasm/" + name + ".wasm")
                 : Path.of("src/test/resources/guests", name + ".wasm");
     }
 

@@ -12,6 +12,7 @@ import dev.hypha.testkit.internal.JvmCommand;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,6 +48,7 @@ class MeteredTest {
     }
 
     @Test
+    @Tag("process")
     void coldAndWarmProcessesWithOtherStacksAgree() throws Exception {
         String first = outcomes();
         for (int turn = 0; turn < 5; turn++) {

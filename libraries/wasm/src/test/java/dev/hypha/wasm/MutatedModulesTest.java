@@ -4,6 +4,7 @@ import static dev.hypha.wasm.Guests.assertFails;
 import static dev.hypha.wasm.Guests.call;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("trial")
 @Timeout(900)
 class MutatedModulesTest {
-    private static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     private static final WasmOptions SMALL = WasmOptions.DEFAULT.memory(2 << 20).output(1 << 20);
 
     @Test
@@ -29,10 +29,10 @@ class MutatedModulesTest {
         for (String name : List.of("probe", "wasi", "words-c", "words-rust", "words-assemblyscript")) {
             originals.add(Files.readAllBytes(Guests.path(name)));
         }
-        SplittableRandom random = new SplittableRandom(Long.getLong("hypha.test.seed", 1));
+        SplittableRandom random = new SplittableRandom(Trial.SEED);
         int accepted = 0;
         long longestNanos = 0;
-        for (int turn = 0; turn < (IS_TRIAL ? 20_000 : 2000); turn++) {
+        for (int turn = 0; turn < Trial.size(2000, 20_000); turn++) {
             byte[] bytes = mutate(originals.get(turn % originals.size()), random);
             // Compiling takes most of the time, so few are compiled.
             WasmOptions options = turn % 19 == 0 ? SMALL.time(Duration.ofMillis(20)) : SMALL.metered(20_000);

@@ -29,6 +29,7 @@ import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.DurableClock;
 import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import dev.hypha.units.DeployKey;
 import dev.hypha.units.Deployment;
 import dev.hypha.units.Units;
@@ -56,7 +57,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("trial")
 @Timeout(900)
 class WasmClusterTest {
-    private static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     private static final WasmOptions SMALL = WasmOptions.DEFAULT.memory(2 << 20).output(1 << 20);
 
     private final DeployKey key = DeployKey.generate();
@@ -284,7 +284,7 @@ class WasmClusterTest {
         start(1, new ClusterSetup.None());
         List<String> greedy = List.of("grow_memory", "grow_table", "grow_blocks", "grow_variables", "grow_log");
         List<JoinHandle<byte[]>> calls = new ArrayList<>();
-        for (int i = 0; i < (IS_TRIAL ? 50 : 5); i++) {
+        for (int i = 0; i < Trial.size(5, 50); i++) {
             units().deploy(
                             WasmOptions.DEFAULT
                                     .time(Duration.ofSeconds(1))
@@ -299,7 +299,7 @@ class WasmClusterTest {
                 assertTrue(failure.message().contains("HYP-WASM-004"), failure.message());
             }
         }
-        int versions = IS_TRIAL ? 1000 : 10;
+        int versions = Trial.size(10, 1000);
         List<WeakReference<Object>> replaced = new ArrayList<>();
         for (int number = 1; number <= versions; number++) {
             activate(SMALL.reusable().deploying("probe:" + number, Guests.path("probe")));

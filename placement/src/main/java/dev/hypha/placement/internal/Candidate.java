@@ -10,10 +10,16 @@ public interface Candidate {
     /// @return its name, labels, taints and state
     NodeInfo info();
 
-    /// Whether membership suspects that the node is dead.
+    /// Whether the node gets calls only if no other may: membership suspects that it is dead, or abandoned calls hold
+    /// its processors.
     ///
     /// @return true if so
-    boolean isSuspect();
+    boolean isLastResort();
+
+    /// The number of its processors.
+    ///
+    /// @return 0 if it does not report them
+    int processors();
 
     /// Whether the node can run a function, according to its reports and refusals.
     ///

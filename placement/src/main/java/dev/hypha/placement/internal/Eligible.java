@@ -68,6 +68,11 @@ public final class Eligible<C extends Candidate> implements PlacementStrategy.Ca
         return candidate(index).load();
     }
 
+    @Override
+    public int processors(int index) {
+        return candidate(index).processors();
+    }
+
     /// Returns a node.
     ///
     /// @param index from 0

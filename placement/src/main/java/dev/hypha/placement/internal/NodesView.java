@@ -106,7 +106,7 @@ public final class NodesView<C extends Candidate> {
             return admitted;
         }
         Eligible<C> able = admitted.able(function);
-        return able.size() == 0 && candidates.stream().anyMatch(Candidate::isSuspect)
+        return able.size() == 0 && candidates.stream().anyMatch(Candidate::isLastResort)
                 ? select(usable(), rules).able(function) // suspects were left out for others, which lack it
                 : able;
     }
@@ -131,7 +131,7 @@ public final class NodesView<C extends Candidate> {
     /// Returns the same nodes, and also those that are suspected to be dead. These may be alive, and remember the
     /// calls of a key.
     Eligible<C> remembering(Call<?> call) {
-        if (candidates.stream().noneMatch(Candidate::isSuspect)) {
+        if (candidates.stream().noneMatch(Candidate::isLastResort)) {
             return eligible(call);
         }
         Eligible<C> admitted = select(usable(), call.placement().rules());
@@ -140,10 +140,10 @@ public final class NodesView<C extends Candidate> {
                 .orElseGet(() -> admitted.able(call.function().id()));
     }
 
-    /// Selects nodes that are suspected to be dead only if there are no others.
+    /// Selects nodes that are suspected to be dead, or stuck, only if there are no others.
     private Eligible<C> select(Rules rules) {
         List<C> usable = usable();
-        List<C> trusted = usable.stream().filter(each -> !each.isSuspect()).toList();
+        List<C> trusted = usable.stream().filter(each -> !each.isLastResort()).toList();
         Eligible<C> best = select(trusted, rules);
         return best.size() > 0 || trusted.size() == usable.size() ? best : select(usable, rules);
     }

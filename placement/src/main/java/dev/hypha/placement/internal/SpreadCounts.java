@@ -1,6 +1,7 @@
 package dev.hypha.placement.internal;
 
 import dev.hypha.Strategy;
+import dev.hypha.placement.Picker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -107,7 +108,7 @@ public final class SpreadCounts {
         }
         int leftCount = perDomain.getOrDefault(from.node(left).labels().getOrDefault(topologyKey, ""), 0);
         int rightCount = perDomain.getOrDefault(from.node(right).labels().getOrDefault(topologyKey, ""), 0);
-        return leftCount != rightCount ? leftCount < rightCount : from.load(left) < from.load(right);
+        return leftCount != rightCount ? leftCount < rightCount : Picker.isLessLoaded(from, left, right);
     }
 
     private synchronized void leave(Strategy.Spread spread, String domain) {

@@ -4,14 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /// Keeps a node's own work going after an `Error`. When a function fills the heap, any thread can get the
 /// `OutOfMemoryError`, and a moment later the memory is free again.
 ///
 /// If errors do not stop, the node cannot go on, and the handler of [#whenFatal] is called.
 public final class ErrorGuard {
-    private static final Logger LOG = NodeLog.of(ErrorGuard.class);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
     /// Errors belong to one series if they are less than this apart. A JVM with a full heap is slow.
@@ -95,7 +93,7 @@ public final class ErrorGuard {
             }
             if (isDue) {
                 loggedNanos = now;
-                LOG.error("{} has failed, and goes on", work, thrown);
+                NodeLog.of(ErrorGuard.class).error("{} has failed, and goes on", work, thrown);
             }
         } catch (Throwable unloggable) {
             loggedNanos = now - LOG_PAUSE_NANOS; // the next failure tries again

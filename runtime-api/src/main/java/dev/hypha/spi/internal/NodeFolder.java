@@ -5,9 +5,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
@@ -76,16 +79,29 @@ public final class NodeFolder {
         Files.deleteIfExists(folder);
     }
 
-    /// Deletes a file, or a folder with all that it contains. It does not follow links.
+    /// Deletes a file, or a folder with all that it contains. It does not follow links, and accepts that others delete
+    /// the same. If something cannot be deleted, it deletes the rest before it throws.
     public static void deleteTree(Path top) throws IOException {
-        if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(top)) {
-                for (Path each : files) {
-                    deleteTree(each);
+        List<IOException> failures = new ArrayList<>();
+        deleteTree(top, failures);
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+    }
+
+    private static void deleteTree(Path top, List<IOException> failures) {
+        try {
+            if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(top)) {
+                    files.forEach(each -> deleteTree(each, failures));
                 }
             }
+            Files.delete(top);
+        } catch (NoSuchFileException e) {
+            // It is gone already.
+        } catch (IOException e) {
+            failures.add(e);
         }
-        Files.deleteIfExists(top);
     }
 
     /// Where the folder is.

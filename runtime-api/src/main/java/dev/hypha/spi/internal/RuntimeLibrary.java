@@ -36,6 +36,9 @@ public final class RuntimeLibrary implements Library {
                 "load",
                 "activity",
                 "totals",
+                "processors",
+                "processor-uses",
+                "timeline",
                 "ended",
                 "past")) {
             all.add(operation(question, Needs.READ_STATE));

@@ -5,8 +5,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,8 +31,7 @@ public final class TypedPath {
             "^~[\\w.-]+(?=/)|\\$[{(][^})]*[})]?|^[A-Za-z][A-Za-z0-9+]+://|^file:/|^[\"\u201C\u201D\u201E\u2018]";
 
     private static final Pattern SPECIAL = Pattern.compile(HOME + "|" + VARIABLE + "|" + OTHER);
-    private static final int WARNINGS_MAX = 100;
-    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+    private static final OnceLog LOG = new OnceLog(TypedPath.class);
 
     private TypedPath() {}
 
@@ -45,7 +42,14 @@ public final class TypedPath {
         if (special(text).isEmpty()) {
             return Path.of(text);
         }
-        return Path.of(SPECIAL.matcher(text).replaceAll(part -> Matcher.quoteReplacement(value(part, variables))));
+        try {
+            return Path.of(SPECIAL.matcher(text).replaceAll(part -> Matcher.quoteReplacement(value(part, variables))));
+        } catch (IllegalArgumentException e) {
+            if (isInLiteralFolder(text)) { // only now, as the expanded path may have data too
+                return Path.of(text);
+            }
+            throw e;
+        }
     }
 
     private static String value(MatchResult found, Map<String, String> variables) {
@@ -78,6 +82,7 @@ public final class TypedPath {
     /// @return the rest of a sentence that begins with the option's name; empty if the path is good
     public static Optional<String> problem(String text) {
         return special(text)
+                .filter(_ -> !isInLiteralFolder(text))
                 .map(part -> "must be a whole path on the nodes, such as /data/hypha, was '" + text + "', in which '"
                         + part + "' would be taken literally (" + CODE + ")");
     }
@@ -89,13 +94,29 @@ public final class TypedPath {
         } else if (!exists(text)) {
             return Optional.of(special.group());
         }
-        if (WARNED.size() < WARNINGS_MAX && WARNED.add(text)) {
-            NodeLog.of(TypedPath.class)
-                    .warn(CODE + " the path '" + text + "' is taken literally, because "
-                            + Path.of(text).toAbsolutePath()
-                            + " exists; move that to the place that was meant, and write the whole path");
-        }
+        warnOfLiteral(text, text);
         return Optional.empty();
+    }
+
+    /// Whether a path lies in a folder that exists and has a name such as `$out`, and has no other special part. A
+    /// folder named `~` was never meant, so it gets no new content.
+    private static boolean isInLiteralFolder(String text) {
+        int last =
+                SPECIAL.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
+        String folder = text.substring(0, last) + text.substring(last).split("[/\\\\]", 2)[0];
+        if (text.startsWith("~") || !exists(folder)) {
+            return false;
+        }
+        warnOfLiteral(text, folder);
+        return true;
+    }
+
+    private static void warnOfLiteral(String text, String existing) {
+        LOG.warn(
+                text,
+                CODE + " the path '" + text + "' is taken literally, because "
+                        + Path.of(existing).toAbsolutePath()
+                        + " exists; move that to the place that was meant, and write the whole path");
     }
 
     private static boolean exists(String text) {

@@ -16,16 +16,14 @@ import dev.hypha.rollout.RolloutDriver;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
 import dev.hypha.samples.workers.QuietLog;
-import java.io.File;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Three of four companies approve a release while the fourth lies. A customer, who is no member, lets its rollout
 /// wait for the receipt, and checks it when all members are stopped.
@@ -78,9 +76,7 @@ public final class LedgerSample {
         try {
             sample.run(MemberProcess.installedEngine().filter(_ -> !inMemory));
         } finally {
-            try (Stream<Path> files = Files.walk(sample.folder)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
+            NodeFolder.deleteTree(sample.folder);
         }
         sample.faults.forEach(fault -> System.out.println("WRONG: " + fault));
         if (sample.faults.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.hypha.security.join;
 import dev.hypha.security.SecurityRefusal;
 import dev.hypha.security.internal.Chains;
 import dev.hypha.security.internal.Exchanges;
+import dev.hypha.security.internal.HttpClients;
 import dev.hypha.security.internal.OwnKey;
 import dev.hypha.security.internal.PeerTrust;
 import dev.hypha.security.internal.Spans;
@@ -134,11 +135,8 @@ final class ServerConnection {
 
     private byte[] send(HttpRequest request) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-                HttpClient client = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
+                HttpClient client = HttpClients.builder(CONNECT_TIMEOUT)
                         .proxy(HttpClient.Builder.NO_PROXY)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .connectTimeout(CONNECT_TIMEOUT)
                         .executor(threads)
                         .sslContext(context())
                         .sslParameters(new SSLParameters(null, new String[] {"TLSv1.3"}))

@@ -1,23 +1,17 @@
 package dev.hypha.security.pem;
 
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.spi.internal.AtomicFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.UUID;
 
 /// Reads and writes files with certificates and keys. A file is written completely or not at all: the content is
 /// written to a temporary file in the same folder, forced to disk, and the file is renamed.
@@ -100,7 +94,7 @@ public final class PemFiles {
     /// @param text the content
     /// @throws SecurityRefusal `HYP-SEC-021` if it cannot be written
     public static void writeSecret(Path file, String text) {
-        replace(file, text, "rw-------");
+        replace(file, text, AtomicFiles.SECRET);
     }
 
     /// Creates an empty file that only its owner can use, unless it exists.
@@ -109,7 +103,7 @@ public final class PemFiles {
     /// @throws SecurityRefusal `HYP-SEC-021` if it cannot be created
     public static void createSecret(Path file) {
         try {
-            var _ = Files.createFile(file, attributes(file.toAbsolutePath(), "rw-------"));
+            Files.createFile(file, AtomicFiles.attributes(file, AtomicFiles.SECRET));
         } catch (FileAlreadyExistsException e) {
             return; // by another process, a moment ago
         } catch (IOException e) {
@@ -124,7 +118,7 @@ public final class PemFiles {
     public static void createFolder(Path folder) {
         try {
             if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder, attributes(folder.toAbsolutePath(), "rwx------"));
+                Files.createDirectories(folder, AtomicFiles.attributes(folder, "rwx------"));
             }
         } catch (IOException e) {
             throw new SecurityRefusal(
@@ -136,60 +130,23 @@ public final class PemFiles {
     ///
     /// @param folder the folder
     public static void deleteIfEmpty(Path folder) {
-        deleteQuietly(folder);
+        try {
+            Files.deleteIfExists(folder);
+        } catch (IOException e) {
+            // It has files, or an earlier failure is the one to report.
+        }
     }
 
     private static void replace(Path file, String text, String mode) {
-        Path target = file.toAbsolutePath();
-        Path beside = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID() + ".tmp");
         try {
-            try (FileChannel out = FileChannel.open(
-                    beside,
-                    EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    attributes(target, mode))) {
-                ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-                while (bytes.hasRemaining()) {
-                    out.write(bytes);
-                }
-                out.force(true);
-            }
-            Files.move(beside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, text, mode);
         } catch (IOException e) {
-            deleteQuietly(beside);
+
             throw new SecurityRefusal(
                     "HYP-SEC-021",
                     "the file " + file + " cannot be written (" + reason(e) + "); check its folder and the free"
                             + " space on the disk",
                     e);
-        }
-        forceFolder(target);
-    }
-
-    /// Forces the folder to disk, because the rename is not stored before that. Not all systems support this or
-    /// need it.
-    private static void forceFolder(Path target) {
-        Path folder = target.getParent();
-        if (folder == null) {
-            return;
-        }
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (IOException e) {
-            return; // Windows cannot open folders
-        }
-    }
-
-    private static FileAttribute<?>[] attributes(Path absolute, String mode) {
-        return absolute.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
-                : new FileAttribute<?>[0];
-    }
-
-    private static void deleteQuietly(Path file) {
-        try {
-            var _ = Files.deleteIfExists(file);
-        } catch (IOException e) {
-            return; // the earlier failure is the one to report
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -184,6 +185,7 @@ class CaDirectoryTest {
     }
 
     @Test
+    @Tag("process")
     void twoProcessesAndManyThreadsIssueAtOnce() throws Exception {
         directory.init(OPTIONS, Passphrase.NONE);
         List<Process> processes = new ArrayList<>();

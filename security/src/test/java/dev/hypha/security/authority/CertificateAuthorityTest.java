@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +186,7 @@ class CertificateAuthorityTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("process")
     void opensslVerifiesWhatWeIssueUntilItIsRevoked(boolean intermediate) throws Exception {
         Openssl openssl = new Openssl(folder);
         CertificateAuthority real = CertificateAuthority.create(AuthorityOptions.of("demo"));
@@ -213,6 +215,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
+    @Tag("process")
     void aRequestOfOpensslIsSignedButItsWishesAreNot() throws Exception {
         Openssl openssl = new Openssl(folder);
         String made = openssl.run(
@@ -241,6 +244,7 @@ class CertificateAuthorityTest {
                 "-newkey ed25519",
                 "-newkey ec -pkeyopt ec_paramgen_curve:P-192",
             })
+    @Tag("process")
     void weakAndStrangeKeysAreRefused(String kind) throws Exception {
         Openssl openssl = new Openssl(folder);
         String made =

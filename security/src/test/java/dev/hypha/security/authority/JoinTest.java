@@ -38,6 +38,7 @@ import java.util.concurrent.Future;
 import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -262,6 +263,7 @@ class JoinTest {
     }
 
     @Test
+    @Tag("process")
     void opensslSpeaksToItOverTls13Only() throws Exception {
         Openssl openssl = new Openssl(folder);
         String said = openssl.run(

@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,7 @@ class PemKeysTest {
         "EC, genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -aes256 -pass pass:correct_horse",
         "EC, genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-521 -aes-128-cbc -pass pass:correct_horse",
     })
+    @Tag("process")
     void keysOfOpensslAreRead(String algorithm, String command) throws Exception {
         Openssl openssl = new Openssl(folder);
         Path file = folder.resolve("key.pem");
@@ -170,6 +172,7 @@ class PemKeysTest {
         "-topk8 -scrypt",
         "-traditional",
     })
+    @Tag("process")
     void badlyOrStrangelyEncryptedKeysAreRefused(String options) throws Exception {
         Openssl openssl = new Openssl(folder);
         Path plain = folder.resolve("plain.pem");
@@ -185,6 +188,7 @@ class PemKeysTest {
     }
 
     @Test
+    @Tag("process")
     void opensslReadsOurKeys() throws Exception {
         Openssl openssl = new Openssl(folder);
         PrivateKey key = key("EC", 256);

@@ -22,6 +22,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class BoringSslEngines implements TlsEngines {
     private static final String PROTOCOL = "TLSv1.3";
 
+    /// Netty passes the key through a store in memory. With PKCS12, that derives a key from its empty password four
+    /// times.
+    private static final String KEY_STORE = "JKS";
+
     /// For [java.util.ServiceLoader].
     public BoringSslEngines() {}
 
@@ -43,12 +47,14 @@ public final class BoringSslEngines implements TlsEngines {
         try {
             accepting = SslContextBuilder.forServer(credentials.key(), chain)
                     .sslProvider(SslProvider.OPENSSL)
+                    .keyStoreType(KEY_STORE)
                     .protocols(PROTOCOL)
                     .trustManager(trust)
                     .clientAuth(ClientAuth.REQUIRE)
                     .build();
             connecting = SslContextBuilder.forClient()
                     .sslProvider(SslProvider.OPENSSL)
+                    .keyStoreType(KEY_STORE)
                     .protocols(PROTOCOL)
                     .keyManager(credentials.key(), chain)
                     .trustManager(trust)

@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
+import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeLog;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -17,7 +18,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -54,7 +54,7 @@ final class UnixSockets {
 
         void publish() throws IOException {
             Files.setPosixFilePermissions(hidden(), PosixFilePermissions.fromString("rw-------"));
-            Files.move(hidden(), path, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(hidden(), path);
         }
 
         void clean() throws IOException {

@@ -88,7 +88,11 @@ final class WriteQueue {
             Outbox.drop(frame, gone);
             return;
         }
+        boolean mayWait = frame.mayWait(); // first, as another thread may write the frame at once
         outbox.add(frame);
+        if (mayWait && closed == null) {
+            return;
+        }
         turn();
         if (link.inEventLoop()) {
             writeEarlyIfMuch();

@@ -10,12 +10,11 @@ import dev.hypha.ledger.hiero.HieroProvider;
 import dev.hypha.ledger.host.LedgerCatalogue;
 import dev.hypha.ledger.internal.member.LedgerService;
 import dev.hypha.ledger.internal.member.RunningMember;
-import dev.hypha.ledger.internal.proof.Keys;
 import dev.hypha.ledger.spi.LedgerEngine;
+import dev.hypha.security.internal.Ed25519;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +36,7 @@ final class HyphaMember implements RunningMember.Host {
                         .mapToObj(i -> new Member(
                                 "m" + i,
                                 "127.0.0.1:" + (first + i),
-                                Keys.text(keys.get(i).getPublic()),
+                                Ed25519.text(keys.get(i).getPublic()),
                                 1))
                         .toList(),
                 List.of(SpaceRules.open("load")));
@@ -61,9 +60,7 @@ final class HyphaMember implements RunningMember.Host {
         try {
             SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
             seeded.setSeed(member + 1);
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(Keys.ALGORITHM);
-            generator.initialize(255, seeded);
-            return generator.generateKeyPair();
+            return Ed25519.generate(seeded);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

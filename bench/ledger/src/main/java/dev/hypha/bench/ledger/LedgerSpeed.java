@@ -10,17 +10,15 @@ import dev.hypha.ledger.Roster;
 import dev.hypha.ledger.SpaceRules;
 import dev.hypha.ledger.host.MemberFolder;
 import dev.hypha.ledger.host.MemberProcess;
-import java.io.File;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// `./hypha bench ledger`: four members of a ledger and four of bare Hiero, one system after the other, on loopback.
 public final class LedgerSpeed {
@@ -54,9 +52,7 @@ public final class LedgerSpeed {
                     "a change of the roster pauses writes for %.1f s%n",
                     pause(root.resolve("roster")).toMillis() / 1e3);
         } finally {
-            try (Stream<Path> files = Files.walk(root)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
+            NodeFolder.deleteTree(root);
         }
     }
 

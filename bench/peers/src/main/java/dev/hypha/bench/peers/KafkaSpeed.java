@@ -2,15 +2,15 @@ package dev.hypha.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hypha.bench.BenchJvm;
-import dev.hypha.bench.Figures;
-import dev.hypha.bench.Ports;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
 import dev.hypha.bench.files.AccessLogs;
 import dev.hypha.bench.files.HyphaEngine;
 import dev.hypha.bench.files.Query;
 import dev.hypha.bench.files.View;
+import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Ports;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.StreamProgram;

@@ -1,20 +1,21 @@
 package dev.hypha.cli.internal.alert;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.RecordJson;
 import dev.hypha.console.Console;
+import dev.hypha.security.internal.HttpClients;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.Loopback;
+import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Option;
 final class ConsoleClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final String TOKEN = "token=";
-    private static final String LOOPBACK = "(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]";
 
     @Option(
             names = "--console",
@@ -72,15 +72,10 @@ final class ConsoleClient {
     private JsonNode send(String route, HttpRequest.Builder request) throws InterruptedException {
         String base = address.strip().replaceFirst("/?(#.*)?$", "/");
         base = base.contains("://") ? base : "http://" + base;
-        try (HttpClient http = HttpClient.newBuilder()
-                .connectTimeout(TIMEOUT)
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()) {
+        try (HttpClient http = HttpClients.builder(TIMEOUT).build()) {
             URI url = URI.create(base + "api/v1/" + route);
             request.uri(url).timeout(TIMEOUT);
-            if (!insecure
-                    && url.getScheme().equalsIgnoreCase("http")
-                    && !url.getHost().matches(LOOPBACK)) {
+            if (!insecure && url.getScheme().equalsIgnoreCase("http") && !Loopback.isHost(url.getHost())) {
                 throw new Refusal("HYP-ALERT-005 your token would reach " + url.getHost()
                         + " unencrypted; use https, or allow it with --insecure-http");
             }
@@ -98,10 +93,11 @@ final class ConsoleClient {
 
     private Optional<String> token() {
         try {
+            if (tokenFile != null) {
+                return SecretFiles.token(tokenFile);
+            }
             int at = address.indexOf("#" + TOKEN);
-            String text = tokenFile != null
-                    ? Files.readString(tokenFile, ISO_8859_1)
-                    : at < 0 ? "" : address.substring(at + 1 + TOKEN.length());
+            String text = at < 0 ? "" : address.substring(at + 1 + TOKEN.length());
             return Optional.of(text.replaceAll("[^!-~]", "")).filter(it -> !it.isEmpty());
         } catch (IOException e) {
             throw new Refusal("HYP-ALERT-005 the token cannot be read: " + FileTrouble.of(e));

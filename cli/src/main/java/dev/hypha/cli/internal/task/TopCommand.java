@@ -11,6 +11,8 @@ import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.ProcessorLoad;
+import dev.hypha.core.ProcessorLoad.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,9 +53,30 @@ final class TopCommand extends OperatorCommand {
     }
 
     /// The loads at one moment.
-    private record Look(Answers<NodeLoad> answers, long nanos) {
+    ///
+    /// @param processors without the nodes of older versions
+    private record Look(Answers<NodeLoad> answers, long nanos, Map<NodeId, ProcessorLoad> processors) {
         static Look at(Operator operator) throws InterruptedException {
-            return new Look(operator.load(), System.nanoTime());
+            Answers<NodeLoad> loads = operator.load();
+            return new Look(
+                    loads,
+                    System.nanoTime(),
+                    operator.asking(loads.answered().keySet()).processors().answered());
+        }
+
+        Optional<ProcessorLoad> processorsOf(NodeId node) {
+            return Optional.ofNullable(processors.get(node));
+        }
+
+        /// Empty if the function runs only on nodes of older versions.
+        Optional<Calls> callsOf(String function) {
+            return processors.entrySet().stream()
+                    .filter(each -> each.getValue().functions().containsKey(function)
+                            || Objects.requireNonNull(answers.answered().get(each.getKey()))
+                                    .functions()
+                                    .containsKey(function))
+                    .map(each -> each.getValue().functions().getOrDefault(function, Calls.NONE))
+                    .reduce(Calls::plus);
         }
 
         /// The calls that a node has started per second since an earlier measurement.
@@ -92,7 +118,7 @@ final class TopCommand extends OperatorCommand {
     }
 
     private void table(Look before, Look now) {
-        Table nodes = new Table("NODE", "CALLS/S", "SLOTS", "QUEUED", "CPU", "HEAP", "UP");
+        Table nodes = new Table("NODE", "CALLS/S", "SLOTS", "QUEUED", "CPU", "HEAP", "UP", "COMPUTING", "WAITING-WORK");
         now.answers
                 .answered()
                 .forEach((node, load) -> nodes.add(
@@ -108,14 +134,35 @@ final class TopCommand extends OperatorCommand {
                                 "%.0f/%.0f MiB",
                                 load.machine().heapUsedBytes() / MEBIBYTE,
                                 load.machine().heapMaxBytes() / MEBIBYTE),
-                        DisplayText.duration(load.machine().uptime())));
+                        DisplayText.duration(load.machine().uptime()),
+                        now.processorsOf(node).map(TopCommand::computing).orElse("-"),
+                        now.processorsOf(node)
+                                .map(it -> DisplayText.duration(it.waitingWork()))
+                                .orElse("-")));
         nodes.print(out());
         out().println();
-        Table functions = new Table("FUNCTION", "RUNNING", "WAITING", "QUEUED");
+        Table functions = new Table(
+                "FUNCTION",
+                "RUNNING",
+                "WAITING",
+                "QUEUED",
+                "COMPUTES",
+                "WAITS-BY-ITSELF",
+                "WAITS-FOR-CPU",
+                "ABANDONED");
         List<Map.Entry<String, FunctionLoad>> busiest = busiest(now);
         for (Map.Entry<String, FunctionLoad> each : busiest.subList(0, Math.min(FUNCTIONS_SHOWN, busiest.size()))) {
             FunctionLoad load = each.getValue();
-            functions.add(each.getKey(), "" + load.running(), "" + load.waiting(), "" + load.queued());
+            Optional<Calls> calls = now.callsOf(each.getKey());
+            functions.add(
+                    each.getKey(),
+                    "" + load.running(),
+                    "" + load.waiting(),
+                    "" + load.queued(),
+                    cell(calls, Calls::computing),
+                    cell(calls, Calls::waitingByThemselves),
+                    cell(calls, Calls::waitingForProcessor),
+                    cell(calls, Calls::abandoned));
         }
         if (busiest.isEmpty()) {
             out().println("no function runs");
@@ -123,6 +170,15 @@ final class TopCommand extends OperatorCommand {
             functions.print(out());
         }
         out().flush();
+    }
+
+    private static String computing(ProcessorLoad load) {
+        Calls calls = load.total();
+        return (calls.computing() + calls.abandoned()) + "/" + load.processors() + (load.stuck() ? " (stuck)" : "");
+    }
+
+    private static String cell(Optional<Calls> calls, ToIntFunction<Calls> number) {
+        return calls.map(it -> "" + number.applyAsInt(it)).orElse("-");
     }
 
     private static String percent(double share) {
@@ -135,6 +191,10 @@ final class TopCommand extends OperatorCommand {
                 .answered()
                 .values()
                 .forEach(node -> node.functions().forEach((name, load) -> all.merge(name, load, FunctionLoad::plus)));
+        // A function may have only abandoned calls.
+        now.processors
+                .values()
+                .forEach(node -> node.functions().keySet().forEach(name -> all.putIfAbsent(name, FunctionLoad.NONE)));
         List<Map.Entry<String, FunctionLoad>> sorted = new ArrayList<>(new TreeMap<>(all).entrySet());
         sorted.sort(Comparator.comparingInt((Map.Entry<String, FunctionLoad> each) ->
                         each.getValue().running()
@@ -161,6 +221,12 @@ final class TopCommand extends OperatorCommand {
             each.put("heapUsedBytes", load.machine().heapUsedBytes());
             each.put("heapMaxBytes", load.machine().heapMaxBytes());
             each.put("uptimeSeconds", JsonOutput.seconds(load.machine().uptime()));
+            now.processorsOf(node).ifPresent(it -> {
+                each.put("processorLimit", it.processors());
+                put(it.total(), each);
+                each.put("waitingWorkSeconds", JsonOutput.seconds(it.waitingWork()));
+                each.put("stuck", it.stuck());
+            });
             nodes.add(each);
         });
         List<Map<String, Object>> functions = new ArrayList<>();
@@ -170,6 +236,7 @@ final class TopCommand extends OperatorCommand {
             function.put("running", each.getValue().running());
             function.put("waiting", each.getValue().waiting());
             function.put("queued", each.getValue().queued());
+            now.callsOf(each.getKey()).ifPresent(calls -> put(calls, function));
             functions.add(function);
         }
         Map<String, Object> json = new LinkedHashMap<>();
@@ -177,5 +244,12 @@ final class TopCommand extends OperatorCommand {
         json.put("functions", functions);
         json.put("unanswered", unanswered(now.answers));
         return json;
+    }
+
+    private static void put(Calls calls, Map<String, Object> json) {
+        json.put("computing", calls.computing());
+        json.put("waitingByThemselves", calls.waitingByThemselves());
+        json.put("waitingForProcessor", calls.waitingForProcessor());
+        json.put("abandoned", calls.abandoned());
     }
 }

@@ -13,6 +13,7 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.Versioned;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(600)
 class RecoveryManualTest {
-    private static final Path PAGE = Path.of("..", "docs", "coordination-recovery.md");
+    private static final Path PAGE = Checkout.file("docs/coordination-recovery.md");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final Map<String, ClusterRuntime> nodes = new TreeMap<>();

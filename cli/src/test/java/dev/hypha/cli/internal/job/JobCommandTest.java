@@ -36,10 +36,12 @@ class JobCommandTest {
     }
 
     private static int job(StringWriter out, StringWriter err, String... arguments) {
-        return TestCommands.of(Surroundings.ofThisProcess())
+        List<String> words =
+                Stream.concat(Stream.of("job"), Stream.of(arguments)).toList();
+        return TestCommands.of(Surroundings.ofThisProcess(), words)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
-                .execute(Stream.concat(Stream.of("job"), Stream.of(arguments)).toArray(String[]::new));
+                .execute(words.toArray(String[]::new));
     }
 
     private String file(String algorithm) throws IOException {

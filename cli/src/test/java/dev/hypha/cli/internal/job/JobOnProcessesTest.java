@@ -9,6 +9,7 @@ import dev.hypha.graph.GraphCluster;
 import dev.hypha.graph.JobStatus;
 import dev.hypha.graph.SubmittedJob;
 import dev.hypha.testkit.cluster.ProcessCluster;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -34,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("long")
 class JobOnProcessesTest {
-    private static final Path SAMPLES =
-            Path.of("..", "samples", "jobs").toAbsolutePath().normalize();
+    private static final Path SAMPLES = Checkout.file("samples/jobs");
     private static final int ITERATIONS = 1500;
     private static final double DAMPING = 0.85;
 

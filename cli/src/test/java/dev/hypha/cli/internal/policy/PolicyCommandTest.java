@@ -48,11 +48,12 @@ class PolicyCommandTest {
     private int run(String... arguments) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        return TestCommands.of(Surroundings.ofThisProcess())
+        List<String> words =
+                Stream.concat(Stream.of("policy"), Stream.of(arguments)).toList();
+        return TestCommands.of(Surroundings.ofThisProcess(), words)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
-                .execute(
-                        Stream.concat(Stream.of("policy"), Stream.of(arguments)).toArray(String[]::new));
+                .execute(words.toArray(String[]::new));
     }
 
     private int test(String... arguments) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,7 @@ class TaskCommandTest {
         assertTrue(until("a call that it has spawned, " + child, "task", "explain", parent)
                 .out()
                 .contains("where else it might run, only the client that spawned it knows"));
+        until("its function runs, and waits by itself", "task", "explain", child);
         until("\"chosen\" : true", "task", "explain", child, "-o", "json");
 
         Said stack = until("CountDownLatch.await", "task", "stack", child);
@@ -253,6 +255,7 @@ class TaskCommandTest {
 
     /// In a process, as Ctrl-C ends one.
     @Test
+    @Tag("process")
     void topShowsThemAgainAndAgain() throws IOException, InterruptedException {
         Process top = JvmCommand.of(Main.class, cluster.words("viewer", "top", "--every", "10ms"))
                 .builder()
@@ -280,9 +283,13 @@ class TaskCommandTest {
         Said table = cluster.as("reader", "node", "ls");
         assertEquals(0, table.code(), table::toString);
         assertTrue(table.out().startsWith("NODE "), table.out());
-        assertEquals(0, cluster.as("viewer", "node", "ls").code());
+        // A command may end before its client has joined, and then no node lists it.
+        Await.until(() -> {
+            assertEquals(0, cluster.as("viewer", "node", "ls").code());
+            return cluster.as("reader", "node", "ls", "--all").out().matches("(?s).*viewer +LEFT.*");
+        });
         assertFalse(until("and clients that have left: ", "node", "ls").out().contains("LEFT"));
-        assertTrue(until("LEFT", "node", "ls", "--all").out().contains("viewer"));
+
         assertEquals(
                 "the nodes have no such function",
                 until("no such", "fn", "ls", "--function", "?").out().strip());

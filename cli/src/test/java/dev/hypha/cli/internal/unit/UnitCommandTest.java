@@ -7,6 +7,7 @@ import dev.hypha.cli.Terminal;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `hypha unit`, `hypha wasm`, and the jobs whose parts a unit provides.
 @Timeout(180)
 class UnitCommandTest {
-    private static final Path MODULE = Path.of("../samples/src/main/resources/dev/hypha/samples/wasm/words-c.wasm");
+    private static final Path MODULE = Checkout.file("samples/src/main/resources/dev/hypha/samples/wasm/words-c.wasm");
 
     /// One class with all three kinds of parts. It writes its version into files.
     private static final String PARTS = """

@@ -80,6 +80,7 @@ public final class AllParts implements ConsolePart {
         routes.add(new FunctionRoute(runtime, watch).route());
         routes.addAll(new TaskListRoutes(watch, failures).routes());
         routes.addAll(new TaskRoutes(watch, submissions, failures, events).routes());
+        routes.add(new TimelineRoute(watch).route());
         routes.addAll(new NodeRoutes(runtime, watch, events).routes());
         libraries.forEach(part -> routes.addAll(part.routes()));
         return routes;

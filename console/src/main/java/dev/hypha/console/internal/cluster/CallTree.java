@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// A task and its unfinished descendants, on whichever nodes they are.
 ///
@@ -35,6 +36,8 @@ record CallTree(List<TreeCall> calls, Optional<TaskId> deepestRunning, List<Unan
                 found,
                 inquiry.names(found.keySet()),
                 calls);
+        UnaryOperator<LiveAttempt> withUse = inquiry.processorUses(found.keySet());
+        calls.replaceAll(call -> new TreeCall(call.depth(), withUse.apply(call.task()), call.childrenNotShown()));
         Optional<TaskId> deepest = calls.stream()
                 .skip(1)
                 .max(Comparator.comparing((TreeCall call) -> call.task().state() == TaskInfo.State.RUNNING)

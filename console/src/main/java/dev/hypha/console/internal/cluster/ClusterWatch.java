@@ -7,6 +7,8 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.User;
+import dev.hypha.spi.internal.BackgroundLoop;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +28,8 @@ final class ClusterWatch {
     private final Series series = new Series();
     private final Map<NodeId, NodeWatch> watches = new ConcurrentHashMap<>();
     private final Runnable unwatch;
-    private final Thread thread;
+    private final BackgroundLoop loop;
+    private boolean isClosed;
 
     ClusterWatch(ClusterRuntime runtime, EventLog events, FailureCopies failures) {
         this.runtime = runtime;
@@ -34,24 +37,21 @@ final class ClusterWatch {
         this.events = events;
         this.failures = failures;
         this.unwatch = runtime.watch((_, changes) -> changes.forEach(this::log));
-        this.thread = Thread.ofVirtual().name("hypha-console-watch").start(this::run);
+        this.loop = new BackgroundLoop("hypha-console-watch", this::sample).start();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                followMembers();
-                Map<NodeId, Series.Sample> samples = new HashMap<>();
-                watches.forEach((node, watch) -> watch.reading().ifPresent(it -> samples.put(node, it.sample())));
-                series.add(Instant.now(), samples);
-                Thread.sleep(Series.PERIOD);
-            }
-        } catch (InterruptedException e) {
-            watches.values().forEach(NodeWatch::stop);
+    private Duration sample() {
+        followMembers();
+        Map<NodeId, Series.Sample> samples = new HashMap<>();
+        watches.forEach((node, watch) -> watch.reading().ifPresent(it -> samples.put(node, it.sample())));
+        series.add(Instant.now(), samples);
+        return Series.PERIOD;
+    }
+
+    private synchronized void followMembers() {
+        if (isClosed) {
+            return;
         }
-    }
-
-    private void followMembers() {
         Map<NodeId, ClusterNode> present = runtime.view().present().stream()
                 .filter(node -> node.facts().runsCalls())
                 .collect(Collectors.toMap(ClusterNode::id, node -> node));
@@ -142,6 +142,12 @@ final class ClusterWatch {
 
     void close() {
         unwatch.run();
-        thread.interrupt();
+        loop.close();
+        stopWatches();
+    }
+
+    private synchronized void stopWatches() {
+        isClosed = true;
+        watches.values().forEach(NodeWatch::stop);
     }
 }

@@ -12,6 +12,7 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.LockInfo;
 import dev.hypha.coordination.Topology;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,7 @@ final class CoordinationPart implements ConsolePart {
     private static final QueryParameter<String> NAME = QueryParameter.text("name", "A part of the lock's name.");
 
     private final Coordination coordination;
-    private final Thread watcher;
+    private final BackgroundLoop watcher;
     private volatile GroupList groups = new GroupList("none", List.of(), List.of());
 
     record GroupList(String algorithm, List<Topology.GroupInfo> groups, List<String> problems) {}
@@ -35,18 +36,11 @@ final class CoordinationPart implements ConsolePart {
 
     CoordinationPart(ClusterRuntime runtime) {
         coordination = Coordination.of(runtime).within(TIMEOUT);
-        watcher = Thread.ofVirtual().name("console-coordination").start(this::watch);
-    }
-
-    private void watch() {
-        try {
-            while (true) {
-                groups = look();
-                Thread.sleep(Duration.ofSeconds(1));
-            }
-        } catch (InterruptedException e) {
-            // the console closes
-        }
+        watcher = new BackgroundLoop("console-coordination", () -> {
+                    groups = look();
+                    return Duration.ofSeconds(1);
+                })
+                .start();
     }
 
     private GroupList look() throws InterruptedException {
@@ -113,6 +107,6 @@ final class CoordinationPart implements ConsolePart {
 
     @Override
     public void close() {
-        watcher.interrupt();
+        watcher.close();
     }
 }

@@ -6,6 +6,7 @@ import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
+import dev.hypha.core.ProcessorLoad;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class Diagnosis {
         for (WorkerState worker : workers) {
             diagnosis.membership(worker);
             diagnosis.avoided(worker);
+            worker.details().processors().ifPresent(load -> diagnosis.abandoned(worker, load));
             worker.activity().ifPresent(activity -> diagnosis.process(worker, activity, now));
         }
         diagnosis.versions(workers);
@@ -110,8 +112,37 @@ final class Diagnosis {
         }
     }
 
+    private void abandoned(WorkerState worker, ProcessorLoad load) {
+        List<String> functions = load.functions().entrySet().stream()
+                .filter(each -> each.getValue().abandoned() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (functions.isEmpty()) {
+            return;
+        }
+        String names = some(functions, FunctionDiagnosis::withoutPackages);
+        String cause =
+                Finding.text(load.total().abandoned(), "call") + " of " + names + " did not stop when asked to. ";
+        if (load.stuck()) {
+            node(
+                    "node-stuck",
+                    Severity.FAILING,
+                    worker,
+                    "is stuck in " + names,
+                    cause + "No processor is left, so callers avoid the node. Restart it (HYP-RUN-014).");
+        } else {
+            node(
+                    "calls-abandoned",
+                    Severity.UNUSUAL,
+                    worker,
+                    "computes abandoned calls",
+                    cause + "Each keeps a processor until its function returns; the node has " + load.processors()
+                            + ".");
+        }
+    }
+
     /// Lists a few names, as a cluster may have hundreds of callers.
-    private static String some(List<Avoidance> all, Function<Avoidance, String> name) {
+    private static <T> String some(List<T> all, Function<T, String> name) {
         List<String> names = all.stream().map(name).distinct().sorted().toList();
         return names.size() <= NAMES_MAX
                 ? String.join(", ", names)

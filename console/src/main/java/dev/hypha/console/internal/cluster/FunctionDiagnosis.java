@@ -9,6 +9,7 @@ import dev.hypha.console.spi.KeyedFinding;
 import dev.hypha.core.FunctionActivity;
 import dev.hypha.core.FunctionInfo;
 import dev.hypha.core.FunctionWaits;
+import dev.hypha.core.ProcessorLoad;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,9 +176,19 @@ final class FunctionDiagnosis {
                 Severity.SLOW,
                 withoutPackages(function) + " waits to start",
                 Finding.text(activity.load().queued(), "task")
-                        + " cannot start yet for lack of a slot, a resource or a node; the oldest has waited for "
+                        + " cannot start yet for lack of " + lacking(function) + "; the oldest has waited for "
                         + Finding.text(activity.longestWait()) + "." + consequences(function),
                 link(function) + "&show=queued"));
+    }
+
+    private String lacking(String function) {
+        boolean lacksProcessor = workers.stream()
+                .flatMap(worker -> worker.details().processors().stream())
+                .anyMatch(load -> load.functions()
+                                .getOrDefault(function, ProcessorLoad.Calls.NONE)
+                                .waitingForProcessor()
+                        > 0);
+        return lacksProcessor ? "a processor" : "a slot, a resource or a node";
     }
 
     private static String link(String function) {

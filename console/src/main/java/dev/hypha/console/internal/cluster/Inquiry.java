@@ -8,14 +8,17 @@ import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.Operator;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.Finding;
+import dev.hypha.core.ProcessorUse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The questions of one request to the workers. It skips those that are known to be silent, so that a stopped node
@@ -71,6 +74,19 @@ final class Inquiry {
 
     Map<TaskId, String> names(Collection<TaskId> ids) throws InterruptedException {
         return operator.asking(asked).names(ids);
+    }
+
+    /// Asks whether some tasks compute, and returns what adds the answer to an attempt of them.
+    UnaryOperator<LiveAttempt> processorUses(Collection<TaskId> ids) throws InterruptedException {
+        Map<NodeId, Map<TaskId, ProcessorUse>> uses =
+                operator.asking(asked).processorUses(ids).answered();
+        return attempt ->
+                attempt.using(Optional.ofNullable(uses.get(attempt.node())).map(it -> it.get(attempt.id())));
+    }
+
+    /// The number of workers that are asked.
+    int size() {
+        return asked.size();
     }
 
     List<Unanswered> unanswered() {

@@ -3,6 +3,7 @@ package dev.hypha.console.internal.cluster;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.ProcessorUse;
 import dev.hypha.core.TaskInfo;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
 ///
 /// @param ageSeconds the time since it arrived on its node
 /// @param queuedSeconds the part of that time before it started
+/// @param processorUse empty if it waits for something else before it starts, or if its node has an older version
 record LiveAttempt(
         TaskId id,
         String function,
@@ -21,7 +23,8 @@ record LiveAttempt(
         NodeId caller,
         Duration ageSeconds,
         Duration queuedSeconds,
-        Optional<Progress> progress) {
+        Optional<Progress> progress,
+        Optional<ProcessorUse> processorUse) {
     static LiveAttempt of(TaskInfo task, Optional<String> name) {
         return new LiveAttempt(
                 task.id(),
@@ -33,6 +36,12 @@ record LiveAttempt(
                 task.caller(),
                 task.times().age(),
                 task.times().queued(),
-                Optional.of(task.progress()).filter(progress -> !progress.equals(Progress.NONE)));
+                Optional.of(task.progress()).filter(progress -> !progress.equals(Progress.NONE)),
+                Optional.empty());
+    }
+
+    LiveAttempt using(Optional<ProcessorUse> use) {
+        return new LiveAttempt(
+                id, function, name, state, attempt, node, caller, ageSeconds, queuedSeconds, progress, use);
     }
 }

@@ -57,7 +57,8 @@ final class NodeRoutes {
             Optional<Instant> certificateExpiry,
             Optional<ApplicationVersion> application,
             List<NodeFailures> failures,
-            List<Avoidance> avoidedBy) {}
+            List<Avoidance> avoidedBy,
+            Optional<ProcessorUsage> processors) {}
 
     /// The failed attempts of one function on a node.
     ///
@@ -113,7 +114,10 @@ final class NodeRoutes {
                         .map(NodeRoutes::row)
                         .sorted(Comparator.comparing((NodeRow row) -> row.state() == ClusterNode.State.ACTIVE
                                         && row.silence().isEmpty()
-                                        && row.avoidedBy().isEmpty())
+                                        && row.avoidedBy().isEmpty()
+                                        && row.processors()
+                                                .filter(ProcessorUsage::stuck)
+                                                .isEmpty())
                                 .thenComparing(NodeRow::name))
                         .toList(),
                 runtime.view().present().stream()
@@ -138,7 +142,8 @@ final class NodeRoutes {
                 worker.activity().flatMap(NodeActivity::certificateExpiry),
                 worker.details().application(),
                 worker.activity().map(NodeRoutes::failures).orElse(List.of()),
-                worker.details().avoidances());
+                worker.details().avoidances(),
+                worker.activity().flatMap(_ -> worker.details().processors()).map(ProcessorUsage::of));
     }
 
     private static List<NodeFailures> failures(NodeActivity activity) {

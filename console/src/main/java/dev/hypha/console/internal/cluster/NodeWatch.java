@@ -6,6 +6,8 @@ import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.NodeActivity;
+import dev.hypha.core.ProcessorLoad;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +26,16 @@ final class NodeWatch {
     private final long incarnation;
     private final Operator operator;
     private final FailureCopies failures;
-    private final Thread thread;
+    private final BackgroundLoop loop;
     private volatile Optional<Reading> reading = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
     private volatile WorkerDetails details = WorkerDetails.NONE;
 
     /// Whether the worker has a version that reports no details.
     private boolean isOlder;
+
+    /// False once the worker is known to have a version that does not.
+    private boolean reportsProcessors = true;
 
     /// A report of the worker, and the rates since the one before.
     record Reading(NodeActivity activity, long nanos, Series.Sample sample) {}
@@ -40,23 +45,17 @@ final class NodeWatch {
         this.incarnation = member.incarnation();
         this.operator = operator.asking(List.of(node));
         this.failures = failures;
-        this.thread = Thread.ofVirtual().name("hypha-console-" + node).start(this::run);
+        this.loop = new BackgroundLoop("hypha-console-" + node, this::poll).start();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                long begin = System.nanoTime();
-                ask();
-                long pause = silence.isPresent() ? 0 : PAUSE_PER_ANSWER * (System.nanoTime() - begin);
-                if (reading.filter(it -> it.sample().hasNewFailures()).isPresent()) {
-                    failures.copyFrom(operator);
-                }
-                Thread.sleep(Duration.ofNanos(Math.clamp(pause, PERIOD.toNanos(), PERIOD_MAX.toNanos())));
-            }
-        } catch (InterruptedException | IllegalStateException e) {
-            // The node is gone, or the console or its runtime is closed.
+    private Duration poll() throws InterruptedException {
+        long begin = System.nanoTime();
+        ask();
+        long pause = silence.isPresent() ? 0 : PAUSE_PER_ANSWER * (System.nanoTime() - begin);
+        if (reading.filter(it -> it.sample().hasNewFailures()).isPresent()) {
+            failures.copyFrom(operator);
         }
+        return Duration.ofNanos(Math.clamp(pause, PERIOD.toNanos(), PERIOD_MAX.toNanos()));
     }
 
     private void ask() throws InterruptedException {
@@ -85,8 +84,18 @@ final class NodeWatch {
             details = new WorkerDetails(
                     application,
                     mayHaveSlowParents(activity) ? operator.waits().answered().getOrDefault(node, Map.of()) : Map.of(),
-                    operator.avoidances().answered().getOrDefault(node, List.of()));
+                    operator.avoidances().answered().getOrDefault(node, List.of()),
+                    askForProcessors());
         }
+    }
+
+    private Optional<ProcessorLoad> askForProcessors() throws InterruptedException {
+        if (!reportsProcessors) {
+            return Optional.empty();
+        }
+        Answers<ProcessorLoad> answers = operator.processors();
+        reportsProcessors = !answers.answered().isEmpty() || !answers.isComplete();
+        return Optional.ofNullable(answers.answered().get(node));
     }
 
     private static boolean mayHaveSlowParents(NodeActivity activity) {
@@ -113,6 +122,6 @@ final class NodeWatch {
     }
 
     void stop() {
-        thread.interrupt();
+        loop.close();
     }
 }

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// What the nodes and the console know of a task, from which its [TaskStatus] follows. The caller's knowledge overrides
 /// that of the nodes, because only the caller knows whether another attempt follows.
@@ -44,8 +45,10 @@ record TaskEvidence(
     /// The status as a user may see it.
     ///
     /// @param liveName the name of the call, if a node that has the task knows one
+    /// @param withUse adds to the current attempt whether it computes
     /// @return empty if nobody knows the task
-    Optional<TaskStatus> status(User user, Optional<String> liveName, List<Unanswered> unanswered) {
+    Optional<TaskStatus> status(
+            User user, Optional<String> liveName, UnaryOperator<LiveAttempt> withUse, List<Unanswered> unanswered) {
         Optional<Submission.End> end = submission.flatMap(Submission::end);
         Optional<TaskDetails> live = live(reports)
                 .filter(it -> end.isEmpty()
@@ -85,7 +88,7 @@ record TaskEvidence(
                         .flatMap(Submission.End::result)
                         .map(Values::embedded),
                 spawned.flatMap(SpawnDetails::parent),
-                live.map(it -> LiveAttempt.of(it.task(), name)),
+                live.map(it -> LiveAttempt.of(it.task(), name)).map(withUse),
                 live.map(TaskStatus.TaskTerms::of),
                 attempts,
                 fanOut.filter(it -> it.attempt() >= attempt).map(TaskStatus.TaskChildren::of),

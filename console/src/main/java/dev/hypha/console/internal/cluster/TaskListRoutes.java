@@ -1,6 +1,7 @@
 package dev.hypha.console.internal.cluster;
 
 import dev.hypha.NodeId;
+import dev.hypha.TaskId;
 import dev.hypha.console.spi.ApiRequest;
 import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
@@ -70,7 +71,11 @@ final class TaskListRoutes {
                         .thenComparingLong(task -> task.id().sequence()))
                 .limit(limit)
                 .toList();
-        return new TaskList(oldest, pages.stream().mapToLong(NamedTasks::total).sum(), inquiry.unanswered());
+        List<TaskId> ids = oldest.stream().map(LiveAttempt::id).toList();
+        return new TaskList(
+                oldest.stream().map(inquiry.processorUses(ids)).toList(),
+                pages.stream().mapToLong(NamedTasks::total).sum(),
+                inquiry.unanswered());
     }
 
     private EndedList ended(ApiRequest request) throws InterruptedException {

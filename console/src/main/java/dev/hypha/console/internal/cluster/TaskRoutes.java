@@ -100,7 +100,7 @@ final class TaskRoutes {
                 submissions.submit(request.user(), request.body(TaskRequest.class), request.idempotencyKey());
         submission.await(patience);
         return new TaskEvidence(submission.id(), List.of(), List.of(), Optional.of(submission), Optional.empty())
-                .status(request.user(), Optional.empty(), List.of())
+                .status(request.user(), Optional.empty(), attempt -> attempt, List.of())
                 .orElseThrow();
     }
 
@@ -129,7 +129,11 @@ final class TaskRoutes {
         Optional<FanOut> fanOut =
                 inquiry.ask(operator -> operator.fanOut(id)).values().stream().findAny();
         return new TaskEvidence(id, reports, attempts, submission, fanOut)
-                .status(request.user(), name, inquiry.unanswered())
+                .status(
+                        request.user(),
+                        name,
+                        inquiry.processorUses(reports.isEmpty() ? List.of() : List.of(id)),
+                        inquiry.unanswered())
                 .orElseThrow(() -> inquiry.unknown(id));
     }
 

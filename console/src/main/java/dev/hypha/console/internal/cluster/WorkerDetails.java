@@ -3,6 +3,7 @@ package dev.hypha.console.internal.cluster;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.FunctionWaits;
+import dev.hypha.core.ProcessorLoad;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,11 @@ import java.util.Optional;
 /// @param application which code it runs
 /// @param waits what its functions wait for, by name; asked only while one of them may be slow
 /// @param avoidances the callers that avoid it
+/// @param processors how its calls use its processors
 record WorkerDetails(
-        Optional<ApplicationVersion> application, Map<String, FunctionWaits> waits, List<Avoidance> avoidances) {
-    static final WorkerDetails NONE = new WorkerDetails(Optional.empty(), Map.of(), List.of());
+        Optional<ApplicationVersion> application,
+        Map<String, FunctionWaits> waits,
+        List<Avoidance> avoidances,
+        Optional<ProcessorLoad> processors) {
+    static final WorkerDetails NONE = new WorkerDetails(Optional.empty(), Map.of(), List.of(), Optional.empty());
 }

@@ -8,6 +8,7 @@ import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.Page;
 import dev.hypha.console.spi.Route;
 import dev.hypha.console.spi.User;
+import dev.hypha.spi.internal.RequestThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -53,7 +54,9 @@ public final class ConsoleHandler implements HttpHandler {
             sites.check(exchange);
             String path = sites.withoutPrefix(exchange.getRequestURI().getRawPath());
             if (!method(exchange).equals("GET") || !sendFile(exchange, path)) {
-                user = Optional.of(users.apply(exchange));
+                try (RequestThreads.Work _ = RequestThreads.working()) {
+                    user = Optional.of(users.apply(exchange));
+                }
                 Content answer = answer(exchange, path, user.get());
                 log.served(exchange, user.get());
                 answer.send(exchange, HttpURLConnection.HTTP_OK);
@@ -97,7 +100,10 @@ public final class ConsoleHandler implements HttpHandler {
         for (Router.Match match : matches) {
             if (match.route().method().equals(method(exchange))) {
                 match.route().guard().accept(user);
-                return Content.json(match.route().handler().handle(new ReceivedRequest(exchange, router, user, match)));
+                ReceivedRequest request = new ReceivedRequest(exchange, router, user, match);
+                try (RequestThreads.Work _ = RequestThreads.working()) {
+                    return Content.json(match.route().handler().handle(request));
+                }
             }
         }
         if (matches.isEmpty()) {

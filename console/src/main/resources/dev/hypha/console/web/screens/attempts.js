@@ -7,6 +7,22 @@ export function TaskLink({ task }) {
   return html`<a href="#/tasks/${task.id}">${task.name ?? task.id}</a>${task.attempt > 1 && html` <small>attempt ${task.attempt}</small>`}`;
 }
 
+export const USES = { computes: "computes", waits_by_itself: "waits by itself", waits_for_processor: "waits for a processor" };
+
+export function ProcessorUse({ task }) {
+  return task?.processorUse && html`<small>${USES[task.processorUse]}</small>`;
+}
+
+/** What the calls of a worker do, as short phrases. */
+export function processorPhrases({ computing, waitingByThemselves, waitingForProcessor, abandoned }) {
+  return [
+    [computing, USES.computes, "compute"],
+    [waitingByThemselves, USES.waits_by_itself, "wait by themselves"],
+    [waitingForProcessor, USES.waits_for_processor, "wait for a processor"],
+    [abandoned, "is abandoned", "are abandoned"],
+  ].filter(([calls]) => calls > 0).map(([calls, one, many]) => `${count(calls)} ${calls === 1 ? one : many}`);
+}
+
 export function Progress({ of: { done, total, message } }) {
   return html`${total > 0 && html`<progress aria-label="Progress" value=${done} max=${total} /> `}
     <small>${count(done)}${total > 0 && ` of ${count(total)}`} ${message}</small>`;

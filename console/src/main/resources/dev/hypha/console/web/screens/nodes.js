@@ -1,5 +1,6 @@
 // The workers, those that are not active first.
 import { html, useApi, post, withQuery, bytes, count, date, duration, short, Action, Badge, Empty, Loaded, Plot, Table } from "hypha";
+import { processorPhrases } from "./attempts.js";
 
 const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
 const ROWS_MAX = 30;
@@ -9,7 +10,7 @@ const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name,
 export default function Nodes() {
   const points = useApi("metrics").data?.points ?? [];
   return html`
-    <h1>Nodes</h1>
+    <div class="row spread"><h1>Nodes</h1><a href="#/tasks/timeline">Timeline by worker</a></div>
     <${Loaded} from=${useApi("nodes")}>${({ nodes, clients }) => html`
       <section>
         ${nodes.every(isGone) && html`<${Empty} title="No worker runs">Start one with <code>hypha node</code>.<//>`}
@@ -26,7 +27,7 @@ export default function Nodes() {
 }
 
 function cells(node) {
-  const { name, usage, application } = node;
+  const { name, usage, application, processors } = node;
   const failed = node.failures.reduce((sum, it) => sum + it.failedRecently, 0);
   const marks = [...Object.entries(node.labels).map((it) => it.join("=")), ...node.taints];
   const age = Math.max(0, Date.now() - Date.parse(node.started)) / 1000;
@@ -34,10 +35,13 @@ function cells(node) {
     html`<a href=${withQuery("#/tasks", { node: name })}><b>${name}</b></a><br /><small>${node.endpoints[0]} ${marks.join(" ")}</small>`,
     html`<${Badge} state=${node.state} /> ${node.cordoned && html`<${Badge} state="cordoned" />`}
       ${node.avoidedBy.length > 0 && html` <${Badge} state="avoided" />`}
+      ${processors?.stuck && html` <${Badge} state="stuck" />`}
       ${node.silence && html` <${Badge} state="silent" /><br /><small>${node.silence}</small>`}
       ${failed > 0 && html`<br /><small><a href=${failedTasks(name)}>${count(failed)} failed in 5 min</a></small>`}`,
     usage && html`${count(usage.slotsTaken)} of ${count(usage.slots)}<br /><small>${count(usage.queued)} queued</small>`,
-    usage && `${Math.round(100 * usage.cpuLoad)} %`,
+    usage && html`${Math.round(100 * usage.cpuLoad)} %
+      ${processors && processorPhrases(processors).map((it) => html`<br /><small>${it}</small>`)}
+      ${processors?.waitingWorkSeconds > 0 && html`<br /><small>about ${duration(processors.waitingWorkSeconds)} of work waits</small>`}`,
     usage && html`${bytes(usage.heapBytes)}<br /><small>of ${bytes(usage.heapMaxBytes)}</small>`,
     html`${application?.version ?? application?.code} <small>${application?.version && application.code}</small>
       <div><small>Hypha ${node.version}<br />started ${duration(age)} ago</small></div>`,

@@ -1,6 +1,6 @@
 // One task: what it is doing, and why here.
 import { html, useApi, post, clock, count, duration, short, Action, Badge, Facts, Loaded, Notice, Table } from "hypha";
-import { Bar, Progress, isFailure } from "./attempts.js";
+import { Bar, ProcessorUse, Progress, USES, isFailure } from "./attempts.js";
 
 /** Frames of the JDK and of the runtime, which are dimmed. */
 const FOREIGN_FRAME = /^(java\.|jdk\.|sun\.|(app\/\/)?dev\.hypha\.core\.)/;
@@ -33,7 +33,7 @@ function Summary({ url, task, deepest }) {
   return html`<section>
     <div class="row spread">
       <div>
-        <p class="lead">${task.sentence}</p>
+        <p class="lead">${task.sentence}${task.current?.processorUse && task.state !== "waiting" && ` It ${USES[task.current.processorUse]}.`}</p>
         ${deepest && html`<p><a href="#/tasks/${deepest.id}">
           <b>Deepest ${deepest.state} child: ${short(deepest.function)} on ${deepest.node}</b>
         </a></p>`}
@@ -91,7 +91,7 @@ function Timeline({ task, calls = [] }) {
           ${depth ? html`↳ <a href="#/tasks/${call.id}">${short(call.function)}</a>` : `Attempt ${call.attempt}`}
           ${childrenNotShown > 0 && html` <small>with ${count(childrenNotShown)} more calls</small>`}
         </span>`,
-        html`<${Badge} state=${call.outcome ?? call.state} />`,
+        html`<${Badge} state=${call.outcome ?? call.state} /> <${ProcessorUse} task=${call} />`,
         call.node,
         duration(call.ageSeconds),
         html`<${Bar} task=${call} span=${span} gap=${gap} />`,

@@ -1,13 +1,14 @@
 // The oldest tasks, grouped by function. The nodes filter, so the page never holds more than LIMIT of them.
-import { html, useApi, useEffect, useRef, withQuery, clock, count, duration, short, Badge, Empty, Loaded, Table } from "hypha";
-import { Bar, Progress, TaskLink } from "./attempts.js";
+import { html, useApi, useRef, withQuery, clock, count, duration, short, Badge, Empty, Loaded, Table } from "hypha";
+import { Bar, ProcessorUse, Progress, TaskLink } from "./attempts.js";
+import { Filters } from "./filters.js";
 import Submit from "./submit.js";
 import Task from "./task.js";
+import Timeline from "./timeline.js";
 
 const LIMIT = 200;
 const GROUP_ROWS = 5;
 const YOUNGER_GROUPS = 5;
-const TYPING_MILLIS = 200;
 const VIEWS = {
   live: { label: "Not ended", path: "tasks" },
   running: { label: "Started", path: "tasks", filter: { state: "running,waiting,stopping" } },
@@ -17,33 +18,20 @@ const VIEWS = {
 };
 
 export default function Tasks({ path: [id], query }) {
+  if (id === "timeline") return html`<${Timeline} query=${query} />`;
   if (id) return id === "new" ? html`<${Submit} />` : html`<${Task} id=${id} />`;
   return html`
-    <div class="row spread"><h1>Tasks</h1><a href="#/tasks/new">Run a function</a></div>
-    <${Filters} query=${query} />
+    <div class="row spread">
+      <h1>Tasks</h1>
+      <span><a href=${withQuery("#/tasks/timeline", { function: query.function })}>Timeline by worker</a> · <a href="#/tasks/new">Run a function</a></span>
+    </div>
+    <${Filters} place="#/tasks" query=${query} defaults=${{ show: "live" }}>
+      <label>Name of the call <input type="search" name="name" /></label>
+      <label>Function <input type="search" name="function" /></label>
+      <label>Node <input type="search" name="node" /></label>
+      <label>Show <select name="show">${Object.entries(VIEWS).map(([key, it]) => html`<option value=${key}>${it.label}</option>`)}</select></label>
+    <//>
     <${List} query=${query} />`;
-}
-
-/** Keeps the filters in the address, so that it can be shared. */
-function Filters({ query }) {
-  const form = useRef();
-  const timer = useRef();
-  useEffect(() => {
-    for (const field of form.current.elements) {
-      if (field !== document.activeElement) field.value = query[field.name] ?? (field.name === "show" ? "live" : "");
-    }
-  }, [query]);
-  useEffect(() => () => clearTimeout(timer.current), []);
-  function changed() {
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => location.replace(withQuery("#/tasks", Object.fromEntries(new FormData(form.current)))), TYPING_MILLIS);
-  }
-  return html`<form class="filters" role="search" ref=${form} onInput=${changed}>
-    <label>Name of the call <input type="search" name="name" /></label>
-    <label>Function <input type="search" name="function" /></label>
-    <label>Node <input type="search" name="node" /></label>
-    <label>Show <select name="show">${Object.entries(VIEWS).map(([key, it]) => html`<option value=${key}>${it.label}</option>`)}</select></label>
-  </form>`;
 }
 
 function List({ query }) {
@@ -120,7 +108,7 @@ function Rows({ name, span, tasks }) {
     columns=${["Task", "State", "Node", "Age", "Timeline"]}
     cells=${(task) => [
       html`<${TaskLink} task=${task} />`,
-      html`<${Badge} state=${task.state} />`,
+      html`<${Badge} state=${task.state} /> <${ProcessorUse} task=${task} />`,
       task.node,
       duration(task.ageSeconds),
       html`<${Bar} task=${task} span=${span} />${task.progress && html`<${Progress} of=${task.progress} />`}`,

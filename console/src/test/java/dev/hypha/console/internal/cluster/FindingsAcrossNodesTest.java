@@ -159,7 +159,7 @@ class FindingsAcrossNodesTest {
                     new ClusterNode(id, 1, List.of(), facts, ClusterNode.State.ACTIVE),
                     Optional.of(activity),
                     Optional.empty(),
-                    new WorkerDetails(application, waits, List.of()));
+                    new WorkerDetails(application, waits, List.of(), Optional.empty()));
         }
     }
 }

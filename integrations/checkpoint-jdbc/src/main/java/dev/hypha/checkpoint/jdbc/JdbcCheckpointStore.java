@@ -3,6 +3,7 @@ package dev.hypha.checkpoint.jdbc;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
+import dev.hypha.checkpoint.jdbc.internal.PostgresPool;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import java.nio.ByteBuffer;
@@ -104,6 +105,9 @@ public final class JdbcCheckpointStore extends SealedStore {
             try (Connection connection = connections.getConnection()) {
                 return inTransaction(connection, action);
             } catch (SQLException e) {
+                if (owned) {
+                    PostgresPool.renewAfterFailover(connections, e);
+                }
                 if (conflicts == CONFLICTS_MAX || !JdbcFailures.isConflict(e)) {
                     throw JdbcFailures.of(toString(), what, e);
                 }

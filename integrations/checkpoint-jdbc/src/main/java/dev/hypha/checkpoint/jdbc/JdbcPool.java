@@ -1,9 +1,10 @@
 package dev.hypha.checkpoint.jdbc;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.jdbc.internal.PostgresPool;
+import dev.hypha.checkpoint.jdbc.internal.PostgresSettings;
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.SecretFiles;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,7 +23,6 @@ final class JdbcPool {
             Pattern.compile("[?&](user|password|sslpassword)=|//[^/]*@", Pattern.CASE_INSENSITIVE);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final int CONNECTIONS_MAX = 8;
-    private static final long CONNECTION_TIMEOUT_MIN_MILLIS = 250; // Hikari's own minimum
 
     private JdbcPool() {}
 
@@ -45,32 +45,16 @@ final class JdbcPool {
                     "must be the name of a table, maybe after that of a schema and a dot: lower case letters, digits"
                             + " and _, 1 to 60 each; was '" + namespace + "'");
         }
-        return new JdbcCheckpointStore(
-                new HikariDataSource(config(url, options)), namespace, url.replaceFirst("\\?.*", ""), true);
-    }
-
-    private static HikariConfig config(String url, StoreOptions options) {
         Duration timeout = options.duration(TIMEOUT, DEFAULT_TIMEOUT);
-        String seconds = String.valueOf(Math.max(1, timeout.toSeconds()));
-        HikariConfig config = new HikariConfig();
-        config.setPoolName("hypha-checkpoint");
-        config.setJdbcUrl(url);
-        options.text(USERNAME).ifPresent(config::setUsername);
-        options.password().ifPresent(config::setPassword);
-        config.setMaximumPoolSize(CONNECTIONS_MAX);
-        config.setMinimumIdle(0);
-        config.setConnectionTimeout(Math.max(CONNECTION_TIMEOUT_MIN_MILLIS, timeout.toMillis()));
-        config.setValidationTimeout(Math.max(CONNECTION_TIMEOUT_MIN_MILLIS, timeout.toMillis() / 2));
-        config.setInitializationFailTimeout(-1); // the first statement reports the kind of failure
-        config.setRegisterMbeans(false);
-        config.addDataSourceProperty("connectTimeout", seconds);
-        config.addDataSourceProperty("loginTimeout", seconds);
-        config.addDataSourceProperty("socketTimeout", seconds);
-        config.addDataSourceProperty("socketFactory", BoundedSockets.class.getName());
-        config.addDataSourceProperty("socketFactoryArg", String.valueOf(timeout.toMillis()));
-        config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty("logServerErrorDetail", "false"); // details contain values of the state
-        config.addDataSourceProperty("ApplicationName", "hypha-checkpoint");
-        return config;
+        PostgresSettings settings = new PostgresSettings(
+                "hypha-checkpoint",
+                url,
+                options.text(USERNAME),
+                SecretFiles.rereading(options::password),
+                timeout,
+                timeout,
+                PostgresSettings.Tls.WARN);
+        return new JdbcCheckpointStore(
+                PostgresPool.open(settings, CONNECTIONS_MAX), namespace, settings.address(), true);
     }
 }

@@ -29,8 +29,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("process")
 class JdbcCheckpointStoreTest extends CheckpointStoreContract {
     private static final CheckpointKey KEY = new CheckpointKey("job", 1, "state");
     private static final AtomicInteger TABLES = new AtomicInteger();
@@ -163,11 +165,20 @@ class JdbcCheckpointStoreTest extends CheckpointStoreContract {
 
     @Test
     void rightsThatAreMissingAreTold() throws Exception {
-        server.execute("create role reader login");
+        server.execute("create role reader login password 'open sesame'");
         CheckpointException refusal = assertThrows(
                 CheckpointException.class,
                 () -> CheckpointStores.open(
-                        "jdbc", Map.of("url", server.url(), "username", "reader", "namespace", "no_rights")));
+                        "jdbc",
+                        Map.of(
+                                "url",
+                                server.url(),
+                                "username",
+                                "reader",
+                                "password-variable",
+                                "HYPHA_TEST_PASSWORD",
+                                "namespace",
+                                "no_rights")));
         assertEquals(Kind.CONFIGURATION, refusal.kind(), refusal::getMessage);
     }
 }

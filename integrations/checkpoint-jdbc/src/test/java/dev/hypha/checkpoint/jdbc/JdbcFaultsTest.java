@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A server that dies, hangs, refuses or is full.
 @Timeout(60)
+@Tag("process")
 class JdbcFaultsTest extends CheckpointServerFaultsContract {
 
     @TempDir
@@ -177,10 +179,7 @@ class JdbcFaultsTest extends CheckpointServerFaultsContract {
     @Test
     void aWrongPasswordIsToldWithoutIt() throws Exception {
         server.execute("create role locksmith login password 'right'");
-        Path rules = server.data().resolve("pg_hba.conf");
-        String before = Files.readString(rules);
-        Files.writeString(rules, "host all locksmith 127.0.0.1/32 scram-sha-256\n" + before);
-        server.execute("select pg_reload_conf()");
+
         server.execute("grant create, usage on schema public to locksmith");
         Path wrong = Files.writeString(folder.resolve("wrong"), "Rumpelstiltskin\n");
         Path right = Files.writeString(folder.resolve("right"), "right\n");

@@ -1,10 +1,13 @@
 package dev.hypha.checkpoint.jdbc;
 
+import dev.hypha.testkit.internal.PortClaims;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -13,7 +16,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /// A real PostgreSQL on loopback, which can be killed and started again. One for all test classes, as it takes
-/// seconds to make; it ends with the JVM.
+/// seconds to make; it ends with the JVM. Only the user `postgres` needs no password.
 public final class Postgres {
     private static final int ATTEMPTS_MAX = 400;
 
@@ -24,19 +27,42 @@ public final class Postgres {
     private List<String> command = List.of();
 
     /// The server, started by whoever asks first.
-    public static synchronized Postgres shared() throws IOException {
+    public static synchronized Postgres shared() {
         if (shared == null) {
-            shared = new Postgres(Files.createTempDirectory("hypha-postgres").resolve("data"));
+            shared = start();
         }
         return shared;
     }
 
+    private static Postgres start() {
+        try {
+            return new Postgres(Files.createTempDirectory("hypha-postgres").resolve("data"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Starts a further server, runs some statements on it, and then makes it a hot standby. It ends with the JVM too.
+    static Postgres standby(String statements) throws Exception {
+        Postgres standby = start();
+        standby.execute(statements);
+        Files.createFile(standby.data.resolve("standby.signal"));
+        standby.kill();
+        standby.restart();
+        return standby;
+    }
+
     private Postgres(Path data) throws IOException {
+        Path rules = Files.writeString(
+                data.resolveSibling("hba.conf"),
+                "host all postgres 127.0.0.1/32 trust\nhost all all 127.0.0.1/32 scram-sha-256\n");
         this.data = data;
         server = EmbeddedPostgres.builder()
                 .setDataDirectory(data)
                 .setCleanDataDirectory(true)
-                .setPGStartupWait(Duration.ofSeconds(30))
+                .setPGStartupWait(Duration.ofSeconds(60))
+                .setPort(PortClaims.next())
+                .setServerConfig("hba_file", rules.toString())
                 .setServerConfig("listen_addresses", "127.0.0.1")
                 .setServerConfig("max_connections", "100")
                 .setServerConfig("fsync", "on") // as PostgreSQL is unless told otherwise
@@ -116,8 +142,8 @@ public final class Postgres {
         }
     }
 
-    Path data() {
-        return data;
+    public int port() {
+        return server.getPort();
     }
 
     public String url() {
@@ -128,10 +154,17 @@ public final class Postgres {
         return server.getPostgresDatabase();
     }
 
-    public void execute(String sql) throws SQLException {
+    /// Runs statements, and returns the first column of a query.
+    public List<String> execute(String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
         try (Connection connection = connections().getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            if (statement.execute(sql)) {
+                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
+                    values.add(rows.getString(1));
+                }
+            }
         }
+        return values;
     }
 }

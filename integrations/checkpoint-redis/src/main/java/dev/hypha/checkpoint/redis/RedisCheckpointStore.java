@@ -118,13 +118,14 @@ public final class RedisCheckpointStore extends SealedStore {
     private <T> T call(String what, Function<UnifiedJedis, T> action) {
         try {
             return action.apply(redis);
-        } catch (JedisConnectionException e) {
+        } catch (JedisException e) {
+            if (!needsNewConnection(e)) {
+                throw failure(what, e);
+            }
             dropIdle();
             if (isTimeout(e)) {
                 throw failure(what, e);
             }
-        } catch (JedisException e) {
-            throw failure(what, e);
         }
         return callOnce(what, action);
     }
@@ -133,7 +134,7 @@ public final class RedisCheckpointStore extends SealedStore {
         try {
             return action.apply(redis);
         } catch (JedisException e) {
-            if (e instanceof JedisConnectionException) {
+            if (needsNewConnection(e)) {
                 dropIdle();
             }
             throw failure(what, e);
@@ -142,6 +143,15 @@ public final class RedisCheckpointStore extends SealedStore {
 
     private void dropIdle() {
         connections.getPool().clear();
+    }
+
+    /// After a failover behind one name, the open connections lead to a replica.
+    private static boolean needsNewConnection(JedisException e) {
+        return e instanceof JedisConnectionException || isFromReplica(e);
+    }
+
+    private static boolean isFromReplica(JedisException e) {
+        return String.valueOf(e.getMessage()).startsWith("READONLY");
     }
 
     private static boolean isTimeout(Throwable failure) {
@@ -172,7 +182,10 @@ public final class RedisCheckpointStore extends SealedStore {
         }
         return new CheckpointException(
                 Kind.UNAVAILABLE,
-                "the store " + this + " " + what + "; see that the server runs and can be reached",
+                "the store " + this + " " + what
+                        + (isFromReplica(e)
+                                ? " as the server is a replica; name the primary"
+                                : "; see that the server runs and can be reached"),
                 e);
     }
 
@@ -202,17 +215,17 @@ public final class RedisCheckpointStore extends SealedStore {
     }
 
     private void saveBatch(Map<CheckpointKey, SealedPiece> batch) {
-        List<Object> answers = call("cannot store " + describe(batch.keySet()), redis -> {
+        boolean unusedDone = call("cannot store all of " + describe(batch.keySet()), redis -> {
             try (Pipeline pipeline = new Pipeline(connections.getConnection(), true)) {
                 batch.forEach((key, piece) -> pipeline.hset(hash(key.scope()), field(key), piece.toBytes()));
-                return pipeline.syncAndReturnAll();
+                for (Object answer : pipeline.syncAndReturnAll()) {
+                    if (answer instanceof JedisException refused) {
+                        throw refused;
+                    }
+                }
+                return true;
             }
         });
-        for (Object answer : answers) {
-            if (answer instanceof JedisException refused) {
-                throw failure("cannot store all of " + describe(batch.keySet()), refused);
-            }
-        }
     }
 
     /// Creating a piece must not be repeated. So this first asks whether it exists, which may be repeated and

@@ -2,14 +2,17 @@ package dev.hypha.checkpoint.redis;
 
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.SecretFiles;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.SslOptions;
@@ -52,9 +55,9 @@ final class RedisSettings {
         int database = database(options, url);
         Duration timeout = options.duration(TIMEOUT, DEFAULT_TIMEOUT);
         int millis = (int) timeout.toMillis();
-        Optional<String> password = options.password();
+        Supplier<Optional<String>> password = SecretFiles.rereading(options::password);
         Optional<String> username = options.text(USERNAME);
-        if (username.isPresent() && password.isEmpty()) {
+        if (username.isPresent() && password.get().isEmpty()) {
             throw options.wrong(
                     USERNAME,
                     "needs a password: give " + StoreOptions.PASSWORD_FILE + " or " + StoreOptions.PASSWORD_VARIABLE);
@@ -64,8 +67,8 @@ final class RedisSettings {
                 .socketTimeoutMillis(millis)
                 .database(database)
                 .clientName("hypha-checkpoint");
-        username.ifPresent(client::user);
-        password.ifPresent(client::password);
+        client.credentialsProvider(() -> new DefaultRedisCredentials(
+                username.orElse(null), password.get().orElse(null)));
         boolean tls = "rediss".equals(url.getScheme());
         Optional<String> trusted = options.text(TRUST_FILE);
         if (!tls && trusted.isPresent()) {

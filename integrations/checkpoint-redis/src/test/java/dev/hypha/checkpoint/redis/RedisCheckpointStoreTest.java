@@ -25,10 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
+@Tag("process")
 class RedisCheckpointStoreTest extends CheckpointStoreContract {
     private static final CheckpointKey KEY = new CheckpointKey("job", 1, "state");
     private static final AtomicInteger NAMESPACES = new AtomicInteger();

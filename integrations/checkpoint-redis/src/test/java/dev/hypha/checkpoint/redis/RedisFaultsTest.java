@@ -11,6 +11,7 @@ import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.testkit.CheckpointServerFaultsContract;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.TcpRelay;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,16 +22,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
 
 /// A server that dies, hangs, is full, asks for a password, or speaks TLS.
 @Timeout(60)
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@Tag("process")
 class RedisFaultsTest extends CheckpointServerFaultsContract {
     private static final String PASSWORD = "open sesame";
 
@@ -242,5 +246,41 @@ class RedisFaultsTest extends CheckpointServerFaultsContract {
             """)
     void optionsThatAreWrongAreNamed(String name, String value, String problem) {
         assertNamed(name, value, problem);
+    }
+
+    @Test
+    void aFailoverBehindOneNameIsFollowedWithTheNewPassword(@TempDir Path own) throws Exception {
+        Path file = Files.writeString(own.resolve("password"), "former");
+        try (RedisProcess former = new RedisProcess(own, "--requirepass", "former");
+                Jedis operator = new Jedis("127.0.0.1", former.port());
+                TcpRelay name = new TcpRelay(former.port());
+                CheckpointStore single = open(
+                        "url",
+                        "redis://127.0.0.1:" + name.port(),
+                        "password-file",
+                        file.toString(),
+                        "timeout",
+                        "10s",
+                        "namespace",
+                        "moved");
+                CheckpointStore batch = open(
+                        "url",
+                        "redis://127.0.0.1:" + name.port(),
+                        "password-file",
+                        file.toString(),
+                        "timeout",
+                        "10s",
+                        "namespace",
+                        "moved")) {
+            name.redirect(server.port());
+            Files.writeString(file, PASSWORD);
+            operator.auth("former");
+            operator.replicaof("127.0.0.1", server.port());
+
+            single.save(KEY, bytes(1));
+            assertEquals(bytes(1), single.load(KEY).orElseThrow());
+            batch.saveAll(Map.of(KEY, bytes(2), OTHER, bytes(3)));
+            assertEquals(bytes(2), single.load(KEY).orElseThrow());
+        }
     }
 }

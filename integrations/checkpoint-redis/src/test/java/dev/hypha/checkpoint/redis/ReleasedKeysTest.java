@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
+@Tag("process")
 class ReleasedKeysTest {
     @Test
     void whatAReleaseHasStoredOpensWhole(@TempDir Path folder) throws Exception {

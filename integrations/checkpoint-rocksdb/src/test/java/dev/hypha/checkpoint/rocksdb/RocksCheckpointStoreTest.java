@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class RocksCheckpointStoreTest extends CheckpointStoreContract {
     }
 
     @Test
+    @Tag("process")
     void whatWasSavedOutlivesAKilledProcess() throws Exception {
         Path database = directory.resolve("killed");
         Process saver = JvmCommand.of(Saver.class, database.toString())
@@ -149,6 +151,7 @@ class RocksCheckpointStoreTest extends CheckpointStoreContract {
     }
 
     @Test
+    @Tag("process")
     void aFullDiskIsToldAndWhatWasCommittedStays() throws Exception {
         Path small = directory.resolve("small");
         Path ballast = small.resolve("ballast");

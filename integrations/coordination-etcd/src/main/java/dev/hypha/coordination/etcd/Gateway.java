@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hypha.coordination.spi.StoreAccess;
+import dev.hypha.security.internal.HttpClients;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -44,10 +45,8 @@ final class Gateway implements AutoCloseable {
         if (access.find("password-file").isPresent() && access.find("username").isEmpty()) {
             throw access.wrong("password-file", "needs a username");
         }
-        this.client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
+        this.client = HttpClients.builder(access.timeout())
                 .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(access.timeout())
                 .sslContext(access.tls())
                 // Answers are only copied, and a change of threads would take as long as etcd needs for a read.
                 .executor(Runnable::run)

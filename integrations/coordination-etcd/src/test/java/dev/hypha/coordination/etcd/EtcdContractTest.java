@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("process")
 class EtcdContractTest extends SharedStoreCoordinationContract {
     private EtcdServers etcd;
 

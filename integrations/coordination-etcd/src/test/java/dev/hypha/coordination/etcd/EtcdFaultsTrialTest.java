@@ -21,6 +21,7 @@ import dev.hypha.testkit.coordination.RegisterLoad;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class EtcdFaultsTrialTest {
-    private static final boolean FULL = Boolean.getBoolean("hypha.trial");
-    private static final long SEED = Long.getLong("hypha.test.seed", 1);
     private static final Duration LONG = Duration.ofMinutes(2);
 
     private final Map<String, ChildJvm> workers = new TreeMap<>();
@@ -175,11 +174,11 @@ class EtcdFaultsTrialTest {
         start(3);
         RegisterLoad load = new RegisterLoad(
                 Stream.generate(this::connect)
-                        .limit(FULL ? 8 : 3)
+                        .limit(Trial.size(3, 8))
                         .map(each -> each.registers("history", Long.class))
                         .toList(),
                 Reads.LINEARIZABLE,
-                SEED);
+                Trial.SEED);
         AtomicBoolean isOver = new AtomicBoolean();
         FutureTask<Long> increments = new FutureTask<>(() -> {
             long count = 0;
@@ -190,7 +189,7 @@ class EtcdFaultsTrialTest {
         });
         Thread.startVirtualThread(increments);
         try (Hold hold = client.lock("shop/survivor", Duration.ofMinutes(1), LONG)) {
-            for (int round = 0; round < (FULL ? 48 : 12); round++) {
+            for (int round = 0; round < Trial.size(12, 48); round++) {
                 fault(round % 4, round % 3);
                 numbers().put("round", 1L, hold.condition());
                 long before = load.operations();
@@ -200,7 +199,7 @@ class EtcdFaultsTrialTest {
         isOver.set(true);
 
         assertEquals(increments.get(), numbers().get("count").orElseThrow().value());
-        assertEquals(List.of(), load.stopAndCheck(), "seed " + SEED);
+        assertEquals(List.of(), load.stopAndCheck(), "seed " + Trial.SEED);
         Await.value(
                 client::check,
                 report -> report.consistent()

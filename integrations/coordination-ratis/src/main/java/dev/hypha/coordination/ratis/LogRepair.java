@@ -1,10 +1,9 @@
 package dev.hypha.coordination.ratis;
 
+import dev.hypha.spi.internal.AtomicFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +61,7 @@ final class LogRepair {
             return Optional.empty();
         }
         Path closed = file.resolveSibling("log_" + SegmentFile.firstIndexOf(file) + "-" + (segment.nextIndex() - 1));
-        Files.move(file, closed, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.publish(file, closed);
         return Optional.of(file + " is renamed to " + closed.getFileName());
     }
 }

@@ -1,15 +1,12 @@
 package dev.hypha.coordination.ratis;
 
 import dev.hypha.coordination.spi.Replica;
+import dev.hypha.spi.internal.AtomicFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,10 +154,7 @@ final class RatisMachine<C, R> extends BaseStateMachine {
             MD5FileUtil.verifySavedMD5(file.toFile(), MD5FileUtil.computeMd5ForFile(file.toFile()));
         }
         // Ratis does not wait for the disk when it stores a leader's snapshot, which replaces the log.
-        try (FileChannel received = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            received.force(true);
-        }
-        forceFolderOf(file);
+        AtomicFiles.flush(file);
         replica.restore(Files.readAllBytes(file));
         setLastAppliedTermIndex(latest.getTermIndex());
         bytesSinceSnapshot.set(0);
@@ -177,16 +171,10 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
         Path temporary = file.toPath().resolveSibling("snapshot.new");
         try {
-            Files.write(
-                    temporary,
-                    replica.snapshot(),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
+            Files.write(temporary, replica.snapshot());
             MD5Hash checksum = MD5FileUtil.computeMd5ForFile(temporary.toFile());
             MD5FileUtil.saveMD5File(file, checksum);
-            Files.move(temporary, file.toPath(), StandardCopyOption.ATOMIC_MOVE);
-            forceFolderOf(temporary); // Ratis deletes the log next
+            AtomicFiles.publish(temporary, file.toPath()); // Ratis deletes the log next
             storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), checksum), last));
         } finally {
             Files.deleteIfExists(temporary);
@@ -194,14 +182,6 @@ final class RatisMachine<C, R> extends BaseStateMachine {
         bytesSinceSnapshot.set(0);
         snapshotAt = System.nanoTime();
         return last.getIndex();
-    }
-
-    private static void forceFolderOf(Path file) throws IOException {
-        try (FileChannel folder = FileChannel.open(file.resolveSibling("."))) {
-            folder.force(true);
-        } catch (AccessDeniedException e) {
-            // Windows cannot open a folder
-        }
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.hypha.security.tls.CredentialSource;
 import dev.hypha.security.tls.MutualTls;
 import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.security.tls.TlsOptions;
+import dev.hypha.testkit.internal.Trial;
 import dev.hypha.transport.Endpoint;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -65,6 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("trial")
 @Tag("long")
+@Tag("timed")
 class CertificatesTrialTest {
     private static final Policy POLICY = Policy.builder()
             .allow(
@@ -146,7 +148,7 @@ class CertificatesTrialTest {
             for (String name : keys.keySet()) {
                 keys.get(name).set(step.apply(name, keys.get(name).current()));
                 for (int i = 0; i < Trial.size(20, 400); i++) {
-                    writes.add(Trial.inBackground(() -> numbers.put("key", 1)));
+                    writes.add(Threads.inBackground(() -> numbers.put("key", 1)));
                     Thread.sleep(5);
                 }
             }
@@ -184,7 +186,7 @@ class CertificatesTrialTest {
                                 && idle.getState(false) != ConnectivityState.READY));
         await(() -> idle.getState(true) == ConnectivityState.TRANSIENT_FAILURE);
         long known = outcast.get().log().committed();
-        Trial.inParallel(50, 1, i -> web.registers("shop", Integer.class).put("key", i));
+        Threads.inParallel(50, 1, i -> web.registers("shop", Integer.class).put("key", i));
         assertEquals(known, outcast.get().log().committed());
         idle.shutdownNow();
     }

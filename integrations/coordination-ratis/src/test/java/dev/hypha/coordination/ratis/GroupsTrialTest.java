@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.NodeId;
 import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.Coordination;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("trial")
 @Tag("long")
+@Tag("timed")
 class GroupsTrialTest {
     @TempDir
     Path folder;
@@ -38,7 +40,7 @@ class GroupsTrialTest {
             nodes.start("b", "c");
             awaitMembers(client, "a", "b", "c");
             int writes = Trial.size(200, 30_000);
-            Trial.inParallel(
+            Threads.inParallel(
                     writes,
                     16,
                     i -> client.registers("space-" + i % 1000, String.class).put("key", "x".repeat(5000)));
@@ -61,7 +63,7 @@ class GroupsTrialTest {
             awaitMembers(client, "a");
             nodes.replaceSetting("expect=1", "expect=0");
             AtomicBoolean done = new AtomicBoolean();
-            Future<Long> writer = Trial.inBackground(() -> {
+            Future<Long> writer = Threads.inBackground(() -> {
                 long count = 0;
                 for (; !done.get(); count++) {
                     assertEquals(

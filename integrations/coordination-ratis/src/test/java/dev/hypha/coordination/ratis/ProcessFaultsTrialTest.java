@@ -1,7 +1,7 @@
 package dev.hypha.coordination.ratis;
 
-import static dev.hypha.coordination.ratis.Trial.size;
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.Trial.size;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,6 +24,7 @@ import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
 import dev.hypha.testkit.coordination.RegisterLoad;
+import dev.hypha.testkit.internal.Trial;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 /// Processes are paused and killed.
 @Tag("trial")
 @Tag("long")
+@Tag("timed")
 class ProcessFaultsTrialTest extends ThreeProcesses {
 
     @Test
@@ -159,7 +161,7 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
         Registers<Long> hurried = client.within(Duration.ofMillis(500)).registers("quorum", Long.class);
         client.registers("quorum", Long.class).get("key"); // Ratis itself would now answer reads without asking
         nodes.kill(followers.get(0), followers.get(1));
-        Future<Double> cpu = Trial.inBackground(() -> {
+        Future<Double> cpu = Threads.inBackground(() -> {
             double atFirst = nodes.cpuPercent();
             Thread.sleep(size(0, 65_000)); // pauses between attempts to connect grow meanwhile
             return Math.max(atFirst, nodes.cpuPercent());
@@ -201,8 +203,8 @@ class ProcessFaultsTrialTest extends ThreeProcesses {
             int share = total / kills - (round == 0 ? 1 : 0);
             long before = counts.get("count").orElseThrow().value();
             String unusedLeader = leader();
-            Future<?> increments = Trial.inBackground(() -> {
-                Trial.inParallel(share, 2, _ -> counts.update("count", count -> count.orElseThrow() + 1));
+            Future<?> increments = Threads.inBackground(() -> {
+                Threads.inParallel(share, 2, _ -> counts.update("count", count -> count.orElseThrow() + 1));
                 return true;
             });
             await(() -> counts.get("count").orElseThrow().value() > before + 10);

@@ -7,6 +7,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Topology;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -41,7 +41,7 @@ class ReleasedMemberTest {
         }
     }
 
-    /// Writes the fixture into a folder. `compatibility/write-fixtures` runs this with the jars of a release.
+    /// Writes the fixture into a folder. `testing/compatibility/write-fixtures` runs this with the jars of a release.
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[0]);
         try (JvmCluster cluster = new JvmCluster(folder, new ClusterSetup.None())) {

@@ -1,7 +1,7 @@
 package dev.hypha.coordination.ratis;
 
-import static dev.hypha.coordination.ratis.Trial.size;
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.Trial.size;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +18,7 @@ import dev.hypha.coordination.internal.client.Router;
 import dev.hypha.coordination.internal.net.Reply;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Result;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Logs grow, and disks and replicas fail.
 @Tag("trial")
 @Tag("long")
+@Tag("timed")
 class StorageFaultsTrialTest extends ThreeProcesses {
 
     @Test
@@ -46,7 +48,7 @@ class StorageFaultsTrialTest extends ThreeProcesses {
         Hold before = client.lock("cold", MINUTE, MINUTE);
         before.close();
         String unusedLeader = leader();
-        Trial.inParallel(300, 8, i -> numbers.put("key-" + i, i));
+        Threads.inParallel(300, 8, i -> numbers.put("key-" + i, i));
         nodes.kill("a", "b", "c");
         nodes.start("a");
         nodes.awaitLog("a", "waits for a majority of the 3 members of group 0; it misses [b, c]");
@@ -114,7 +116,7 @@ class StorageFaultsTrialTest extends ThreeProcesses {
                         false,
                         MINUTE)
                 .get();
-        Trial.inParallel(
+        Threads.inParallel(
                 size(20_000, 500_000),
                 size(256, 16),
                 _ -> assertInstanceOf(
@@ -142,7 +144,7 @@ class StorageFaultsTrialTest extends ThreeProcesses {
         List<String> followers = followers();
         String leader = leader();
         nodes.pause(followers.getFirst());
-        Trial.inParallel(
+        Threads.inParallel(
                 size(2_000, 100_000),
                 64,
                 i -> client.registers("slept", Integer.class).put("key-" + i, i));
@@ -184,7 +186,7 @@ class StorageFaultsTrialTest extends ThreeProcesses {
         })) {
             texts.put("first", "");
             assertInstanceOf(Change.Put.class, seen.take());
-            Trial.inParallel(60, 4, i -> texts.put("key-" + i % 3, "x".repeat(20_000)));
+            Threads.inParallel(60, 4, i -> texts.put("key-" + i % 3, "x".repeat(20_000)));
             purge(leader());
             resumed.complete(true);
             assertEquals(

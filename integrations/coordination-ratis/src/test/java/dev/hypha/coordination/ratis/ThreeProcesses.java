@@ -6,6 +6,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.ConsistencyReport;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Versioned;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

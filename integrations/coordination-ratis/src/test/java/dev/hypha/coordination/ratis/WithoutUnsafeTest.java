@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes in a JVM that denies `sun.misc.Unsafe`, as later JDKs will.
 @Timeout(120)
+@Tag("process")
 class WithoutUnsafeTest {
     private static final String ALLOW = "--sun-misc-unsafe-memory-access=allow";
     private static final String OPEN = "--add-opens=java.base/java.lang.invoke=ALL-UNNAMED";

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("process")
 class RedisContractTest extends SharedStoreCoordinationContract {
     private RedisServer redis;
 

@@ -2,6 +2,7 @@ package dev.hypha.ledger.hiero;
 
 import dev.hypha.ledger.Proof;
 import dev.hypha.ledger.spi.LedgerEngine;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 /// Follows the latest state that more than two thirds of the weight have signed. Hiero checks the signatures, but
 /// reports to nobody, so a thread looks: often while an answer waits, and otherwise seldom.
 final class SignedStates {
-    private static final long OFTEN_NANOS = Duration.ofMillis(3).toNanos();
-    private static final long SELDOM_NANOS = Duration.ofMillis(500).toNanos();
+    private static final Duration OFTEN = Duration.ofMillis(3);
+    private static final Duration SELDOM = Duration.ofMillis(500);
 
     private final Map<Long, String> names;
     private volatile Supplier<@Nullable ReservedSignedState> latest = () -> null;
-    private volatile Optional<Thread> follower = Optional.empty();
+    private volatile Optional<BackgroundLoop> follower = Optional.empty();
+    private long reported;
     private volatile long awaited;
 
     SignedStates(Map<Long, String> names) {
@@ -34,24 +35,23 @@ final class SignedStates {
 
     void follow(Supplier<@Nullable ReservedSignedState> source, LongPredicate report) {
         latest = source;
-        follower = Optional.of(Thread.ofPlatform()
-                .daemon()
-                .name("hypha-ledger-signed")
-                .start(() -> {
-                    for (long reported = 0; !Thread.currentThread().isInterrupted(); ) {
-                        long round = withLatest(SignedState::getRound).orElse(0L);
-                        if (round > reported && report.test(round)) {
-                            reported = round;
-                        }
-                        LockSupport.parkNanos(awaited > reported ? OFTEN_NANOS : SELDOM_NANOS);
-                    }
-                }));
+        follower = Optional.of(
+                new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-ledger-signed"), () -> reportLatest(report))
+                        .start());
+    }
+
+    private Duration reportLatest(LongPredicate report) {
+        long round = withLatest(SignedState::getRound).orElse(0L);
+        if (round > reported && report.test(round)) {
+            reported = round;
+        }
+        return awaited > reported ? OFTEN : SELDOM;
     }
 
     void await(long round) {
         if (round > awaited) {
             awaited = round;
-            follower.ifPresent(LockSupport::unpark);
+            follower.ifPresent(BackgroundLoop::wake);
         }
     }
 
@@ -84,6 +84,6 @@ final class SignedStates {
     }
 
     void stop() {
-        follower.ifPresent(Thread::interrupt);
+        follower.ifPresent(BackgroundLoop::close);
     }
 }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The one test on four real members that every build runs.
 @Timeout(400)
+@Tag("process")
 class HieroEngineTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;

@@ -21,6 +21,7 @@ import dev.hypha.ledger.Receipt;
 import dev.hypha.ledger.Steps;
 import dev.hypha.testkit.coordination.RegisterLoad;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.TcpRelay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,12 +49,12 @@ class HieroFaultsTest {
     Path folder;
 
     private HieroMembers members;
-    private final List<Relay> relays = new ArrayList<>();
+    private final List<TcpRelay> relays = new ArrayList<>();
 
     @AfterEach
     void stop() throws IOException {
         members.close();
-        for (Relay each : relays) {
+        for (TcpRelay each : relays) {
             each.close();
         }
     }
@@ -63,7 +64,7 @@ class HieroFaultsTest {
     }
 
     private int relayTo(String member) throws IOException {
-        relays.add(new Relay(members.member(member).port()));
+        relays.add(new TcpRelay(members.member(member).port()));
         return relays.getLast().port();
     }
 
@@ -99,7 +100,7 @@ class HieroFaultsTest {
         signal("CONT", "b");
         numbers("b").put("ready", 2L);
 
-        for (Relay each : relays) {
+        for (TcpRelay each : relays) {
             each.cut(true);
         }
         for (String each : List.of("a", "c")) {
@@ -111,7 +112,7 @@ class HieroFaultsTest {
                             .put("split", 1L));
             Await.value(members.of(each)::status, status -> !status.serving());
         }
-        for (Relay each : relays) {
+        for (TcpRelay each : relays) {
             each.cut(false);
         }
         for (String each : Members.FOUNDERS) {

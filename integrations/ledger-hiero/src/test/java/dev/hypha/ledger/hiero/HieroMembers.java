@@ -71,6 +71,16 @@ final class HieroMembers implements Members {
         sites.values().forEach(each -> each.folder.join(founding, Optional.empty()));
     }
 
+    /// Opens the folders of some members, which do not run yet. They get free ports in place of those of the founding.
+    HieroMembers(Path root, List<String> names) {
+        this.root = root;
+        founding = Founding.read(folder(names.getFirst()).resolve("founding.json"));
+        Map<String, Integer> ports =
+                founding.roster().names().stream().collect(Collectors.toMap(name -> name, _ -> freePort()));
+        names.forEach(name -> open(name, ports.get(name)));
+        names.forEach(name -> redirect(name, ports));
+    }
+
     HieroMembers started() {
         founding.roster().names().forEach(this::start);
         return this;
@@ -100,12 +110,16 @@ final class HieroMembers implements Members {
         for (String file : List.of("key.pem", "member.json", "founding.json")) {
             Files.copy(folder(of).resolve(file), folder(name).resolve(file));
         }
+        int port = freePort();
+        open(name, port);
+        return port;
+    }
+
+    private void open(String name, int port) {
         Site site = new Site(root, name);
         site.folder = MemberFolder.open(folder(name));
-        int port = freePort();
         site.options.addAll(List.of("--bind", "127.0.0.1:" + port));
         sites.put(name, site);
-        return port;
     }
 
     Path folder(String member) {
@@ -113,7 +127,9 @@ final class HieroMembers implements Members {
     }
 
     Member member(String name) {
-        return sites.get(name).folder.member();
+        return founding.roster()
+                .member(name)
+                .orElseGet(() -> sites.get(name).folder.member());
     }
 
     Organisation organisation(String member) {

@@ -3,6 +3,7 @@ package dev.hypha.observability.micrometer;
 import dev.hypha.observability.Metric;
 import dev.hypha.observability.MetricsProvider;
 import dev.hypha.observability.OpenTelemetryMetrics;
+import dev.hypha.spi.internal.BackgroundLoop;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
@@ -34,11 +35,15 @@ public final class MicrometerMetrics implements MetricsProvider {
     private final MeterRegistry registry;
     private final List<MeterFamily> families = new CopyOnWriteArrayList<>();
     private final List<Timer> timers = new CopyOnWriteArrayList<>();
-    private final Thread looking;
+    private final BackgroundLoop looking;
 
     private MicrometerMetrics(MeterRegistry registry, Duration period) {
         this.registry = registry;
-        this.looking = Thread.ofVirtual().name("hypha-micrometer").start(() -> lookEvery(period));
+        this.looking = new BackgroundLoop("hypha-micrometer", () -> {
+                    families.forEach(MeterFamily::look);
+                    return period;
+                })
+                .startAfter(period);
     }
 
     /// Reports metrics to a registry.
@@ -59,17 +64,6 @@ public final class MicrometerMetrics implements MetricsProvider {
             throw new IllegalArgumentException("the period must be positive, was " + period);
         }
         return new MicrometerMetrics(registry, period);
-    }
-
-    private void lookEvery(Duration period) {
-        try {
-            while (true) {
-                Thread.sleep(period);
-                families.forEach(MeterFamily::look);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the provider was closed
-        }
     }
 
     @Override
@@ -107,7 +101,7 @@ public final class MicrometerMetrics implements MetricsProvider {
     /// Removes all its meters from the registry.
     @Override
     public void close() {
-        looking.interrupt();
+        looking.close();
         families.forEach(MeterFamily::close);
         families.clear();
         timers.forEach(registry::remove);

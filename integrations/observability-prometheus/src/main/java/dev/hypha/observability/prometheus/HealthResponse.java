@@ -16,12 +16,15 @@ record HealthResponse(boolean well, String body) {
         return of(nodes, nodes.stream().noneMatch(each -> each.state() == NodeInfo.State.LEFT));
     }
 
-    /// Whether the process should receive new work: all its nodes accept calls, and none is fenced or refused by
+    /// Whether the process should receive new work: all its nodes accept calls, and none is stuck, fenced or refused by
     /// the others.
     static HealthResponse ready(Collection<NodeReadings> nodes) {
         boolean ready = !nodes.isEmpty()
                 && nodes.stream()
-                        .allMatch(each -> each.state() == NodeInfo.State.ACTIVE && !each.fenced() && !each.refused());
+                        .allMatch(each -> each.state() == NodeInfo.State.ACTIVE
+                                && !each.fenced()
+                                && !each.refused()
+                                && !each.stuck());
         return of(nodes, ready);
     }
 
@@ -31,7 +34,7 @@ record HealthResponse(boolean well, String body) {
                 .map(each -> "{\"node\":\"" + each.node() + "\",\"state\":\""
                         + each.state().name().toLowerCase(Locale.ROOT) + "\",\"fenced\":" + each.fenced()
                         + ",\"refused\":"
-                        + each.refused() + "}")
+                        + each.refused() + ",\"stuck\":" + each.stuck() + "}")
                 .collect(Collectors.joining(","));
         return new HealthResponse(well, "{\"status\":\"" + (well ? "up" : "down") + "\",\"nodes\":[" + list + "]}\n");
     }

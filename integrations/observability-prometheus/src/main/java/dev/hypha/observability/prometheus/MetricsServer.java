@@ -3,6 +3,7 @@ package dev.hypha.observability.prometheus;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.hypha.spi.NodeReadings;
+import dev.hypha.spi.internal.RequestThreads;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import java.io.ByteArrayOutputStream;
@@ -11,17 +12,17 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Answers `GET` requests: at `/metrics` in the format that the client asks for, at `/health` with 200 unless the
-/// process should be replaced, and at `/ready` with 200 while it accepts calls; both with 503 otherwise. Uses a
-/// virtual thread for each request.
+/// process should be replaced, and at `/ready` with 200 while it accepts calls; both with 503 otherwise. It needs no
+/// free carrier of virtual threads.
 final class MetricsServer implements AutoCloseable {
+    static final int THREADS_MAX = 8;
+
     private static final Logger LOG = LoggerFactory.getLogger(MetricsServer.class);
     private static final String OPEN_METRICS = "application/openmetrics-text";
     private static final int OK = 200;
@@ -31,7 +32,7 @@ final class MetricsServer implements AutoCloseable {
     private static final int UNAVAILABLE = 503;
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final RequestThreads threads = new RequestThreads("hypha-metrics", THREADS_MAX);
     private final PrometheusMetrics metrics;
     private final Supplier<Collection<NodeReadings>> nodes;
     private final ExpositionFormats formats = ExpositionFormats.init();
@@ -91,7 +92,7 @@ final class MetricsServer implements AutoCloseable {
                 ? formats.getOpenMetricsTextFormatWriter()
                 : formats.getPrometheusTextFormatWriter(); // scrapers prefer protobuf, which is not supported
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try {
+        try (RequestThreads.Work _ = RequestThreads.working()) {
             writer.write(body, metrics.scrape());
         } catch (RuntimeException e) {
             LOG.warn("the metrics cannot be read", e);
@@ -118,6 +119,6 @@ final class MetricsServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.close();
     }
 }

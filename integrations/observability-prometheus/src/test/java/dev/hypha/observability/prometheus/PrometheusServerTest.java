@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,14 +17,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A Prometheus server, as it is, scrapes nodes by the example beside the alerts.
 @Timeout(60)
+@Tag("process")
 class PrometheusServerTest {
-    private static final Path EXAMPLES = Path.of("../../deploy/prometheus");
+    private static final Path EXAMPLES = Checkout.file("deploy/prometheus");
     private static final String READY = "Server is ready to receive web requests";
 
     @TempDir

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Prometheus can read what a node serves.
@@ -38,6 +39,7 @@ class ScrapeFormatTest {
     }
 
     @Test
+    @Tag("process")
     void prometheusTakesAScrape() throws Exception {
         PrometheusListener listener = PrometheusListener.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (LocalRuntime runtime = LocalRuntime.builder().listener(listener).start()) {

@@ -3,6 +3,7 @@ package dev.hypha.observability.sdk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /// The example for the Collector, as far as it can be judged without one: what its pipelines name is there,
 /// of types that the distribution "contrib" has, and nodes find it where exporters look without being told.
 class CollectorExampleTest {
-    private static final Path EXAMPLE = Path.of("../../deploy/otel/collector.yaml");
+    private static final Path EXAMPLE = Checkout.file("deploy/otel/collector.yaml");
     private static final List<String> KINDS = List.of("receivers", "processors", "exporters");
     private static final Set<String> TYPES =
             Set.of("otlp", "memory_limiter", "tail_sampling", "batch", "prometheus", "otlphttp");

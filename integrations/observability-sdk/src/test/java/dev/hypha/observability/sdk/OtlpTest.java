@@ -10,6 +10,7 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.JvmCommand;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -17,18 +18,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Processes with SDKs of their own send what they make to a receiver of OTLP.
+@Tag("process")
 class OtlpTest {
     /// A node or a client in a process of its own, as users start it.
     private static final class Program implements AutoCloseable {
+        private static final File LOG = new File("target/otlp-processes.log");
+
         private final Process process;
         private final BufferedReader out;
 
         Program(OtlpReceiver receiver, String main, String... arguments) throws IOException {
-            ProcessBuilder builder =
-                    JvmCommand.of(main, List.of(arguments)).builder().redirectError(ProcessBuilder.Redirect.INHERIT);
+            ProcessBuilder builder = JvmCommand.of(main, List.of(arguments))
+                    .builder()
+                    .redirectError(ProcessBuilder.Redirect.appendTo(LOG));
             builder.environment()
                     .putAll(Map.of(
                             "HYPHA_OTEL", "sdk",
@@ -43,7 +49,7 @@ class OtlpTest {
         String line() throws IOException {
             String line = out.readLine();
             if (line == null) {
-                throw new AssertionError("the process has ended; it says why above, in the output of this JVM");
+                throw new AssertionError("the process has ended; " + LOG + " says why");
             }
             return line;
         }

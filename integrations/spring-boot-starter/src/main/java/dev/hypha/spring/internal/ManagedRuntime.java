@@ -10,6 +10,7 @@ import dev.hypha.TaskId;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.NodeServices;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spring.HyphaRuntime;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     /// It stays after the stop: functions use it while it drains, and then it refuses calls itself.
     private volatile @Nullable DistributedRuntime node;
     /// Present from the start until the stop begins.
-    private volatile @Nullable Thread log;
+    private volatile @Nullable BackgroundLoop log;
     /// Complete except while the node is being launched.
     private volatile CompletableFuture<Boolean> launched = CompletableFuture.completedFuture(true);
 
@@ -64,7 +65,7 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
         }
         // This thread also keeps the JVM of a worker alive, which may have no web server to do so.
         boolean worker = cluster().isPresent() && self().runsCalls();
-        log = Thread.ofPlatform().daemon(!worker).name("hypha-readiness").start(new ReadinessLog(this));
+        log = ReadinessLog.start(this, Thread.ofPlatform().daemon(!worker).name("hypha-readiness"));
         LOG.info(
                 "node {} has started {}",
                 self().id(),
@@ -105,10 +106,10 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     /// Blocks for the whole drain. Otherwise Spring's timeout for a phase could end it before `drain-timeout` does.
     @Override
     public synchronized void stop() {
-        @Nullable Thread logging = log;
+        @Nullable BackgroundLoop logging = log;
         if (logging != null) {
             log = null;
-            logging.interrupt();
+            logging.close();
             started().close();
         }
     }

@@ -51,6 +51,9 @@ public final class NodeReadiness implements RuntimeListener {
         String problem;
         if (node.state() != NodeInfo.State.ACTIVE) {
             return Optional.of("node " + node.node() + (node.state() == NodeInfo.State.LEFT ? " has left" : " drains"));
+        } else if (node.stuck()) {
+            return Optional.of("node " + node.node() + " is stuck: abandoned calls of "
+                    + String.join(", ", node.abandoned().keySet()) + " hold all its processors (HYP-RUN-014)");
         } else if (node.refused()) {
             problem = "is refused by the nodes";
         } else if (workers(runtime) == 0) {

@@ -1,8 +1,8 @@
 package dev.hypha.sql.duckdb;
 
 import static dev.hypha.sql.duckdb.Queries.assertFails;
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A query ends when it is cancelled or goes beyond its budget, and leaves nothing behind.
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
+@Tag("process")
 class BudgetTest {
     /// DuckDB would stop the first when asked, and not the second.
     private static final List<String> ENDLESS = List.of(

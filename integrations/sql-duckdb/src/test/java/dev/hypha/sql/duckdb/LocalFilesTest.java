@@ -1,8 +1,8 @@
 package dev.hypha.sql.duckdb;
 
 import static dev.hypha.sql.duckdb.Queries.assertFails;
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,12 +37,14 @@ import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Queries over files of this machine, without a cluster.
+@Tag("process")
 class LocalFilesTest {
     private static final String SALES =
             "Name,Zip,Amount,Day\nMüller,0870,1.5,2026-01-02\n\"Li, \"\"Jo\"\"\",1234,1000.25,2026-01-03\n";

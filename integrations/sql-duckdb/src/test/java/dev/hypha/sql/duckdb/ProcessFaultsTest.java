@@ -1,8 +1,8 @@
 package dev.hypha.sql.duckdb;
 
 import static dev.hypha.sql.duckdb.Queries.assertFails;
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

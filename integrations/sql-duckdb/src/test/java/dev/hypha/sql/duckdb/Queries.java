@@ -1,10 +1,9 @@
 package dev.hypha.sql.duckdb;
 
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
@@ -20,7 +19,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What the tests of queries share.
 final class Queries {
@@ -41,10 +39,6 @@ final class Queries {
         SqlException failure = assertThrows(SqlException.class, () -> sql.query(query), query);
         assertEquals(kind, failure.kind(), failure::getMessage);
         assertHas(failure.getMessage(), parts);
-    }
-
-    static void assertHas(Object text, String... parts) {
-        Stream.of(parts).forEach(part -> assertTrue(text.toString().contains(part), () -> part + " is not in " + text));
     }
 
     /// Writes the result of a query with a DuckDB of the test's own.

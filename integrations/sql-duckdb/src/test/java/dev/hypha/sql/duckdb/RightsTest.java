@@ -1,8 +1,8 @@
 package dev.hypha.sql.duckdb;
 
 import static dev.hypha.sql.duckdb.Queries.assertFails;
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.NodeId;
@@ -27,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Users read only what the policy grants them, whatever the process may that runs their queries.
+@Tag("process")
 class RightsTest {
     private static final String SALES = "dev.hypha.table.sales";
 

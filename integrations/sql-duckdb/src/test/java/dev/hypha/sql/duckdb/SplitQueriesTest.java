@@ -1,8 +1,8 @@
 package dev.hypha.sql.duckdb;
 
 import static dev.hypha.sql.duckdb.Queries.assertFails;
-import static dev.hypha.sql.duckdb.Queries.assertHas;
 import static dev.hypha.sql.duckdb.Queries.rows;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +12,7 @@ import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException.Kind;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.SqlResult;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -35,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Queries over the files of three workers.
 @Tag("trial")
+@Tag("process")
 class SplitQueriesTest {
-    private static final int RANDOM_QUERIES =
-            Integer.getInteger("hypha.sql.queries", Boolean.getBoolean("hypha.trial") ? 10_000 : 60);
+    private static final int RANDOM_QUERIES = Integer.getInteger("hypha.sql.queries", Trial.size(60, 10_000));
 
     @TempDir
     static Path folder;
@@ -77,7 +78,7 @@ class SplitQueriesTest {
                 Statement bare = duck.createStatement()) {
             bare.execute("SET TimeZone = 'UTC'; CREATE TABLE a AS FROM '" + folder
                     + "/*/a/*.parquet'; CREATE TABLE b AS FROM '" + folder + "/*/b/*.parquet'");
-            long first = Long.getLong("hypha.seed", (Long.getLong("hypha.test.seed", 1) - 1) * RANDOM_QUERIES);
+            long first = Long.getLong("hypha.seed", (Trial.SEED - 1) * RANDOM_QUERIES);
             for (long seed = first; seed < first + RANDOM_QUERIES; seed++) {
                 if (seed > first && seed % 1000 == 0) {
                     System.out.println("trial: " + (seed - first) + " of " + RANDOM_QUERIES + " random queries");

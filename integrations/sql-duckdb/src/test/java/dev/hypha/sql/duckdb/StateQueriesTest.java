@@ -17,6 +17,7 @@ import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.sql.spi.Table;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,8 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Queries over the state of three workers.
 @Tag("trial")
+@Tag("process")
 class StateQueriesTest {
-    private static final int TASKS = Boolean.getBoolean("hypha.trial") ? 330_000 : 3_000;
+    private static final int TASKS = Trial.size(3_000, 330_000);
 
     /// One engine for all clusters, which saves the start of a child for each.
     private static Sql.Engine engine;

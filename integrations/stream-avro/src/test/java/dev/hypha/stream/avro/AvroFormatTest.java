@@ -1,6 +1,6 @@
 package dev.hypha.stream.avro;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -189,13 +189,13 @@ class AvroFormatTest {
         try (FakeRegistry registry = new FakeRegistry()) {
             User user = new User(7, "a");
             var latest = writer(AvroFormat.in(registry.client()), User.class);
-            assertContains("register a schema", assertThrows(IOException.class, () -> latest.write(user)));
+            assertHas(assertThrows(IOException.class, () -> latest.write(user)), "register a schema");
             KafkaFormat own = AvroFormat.in(registry.client(), schema(USER));
             registry.answerWith(409);
-            assertContains(
-                    "correct the schema",
+            assertHas(
                     assertThrows(
-                            StreamException.class, () -> writer(own, User.class).write(user)));
+                            StreamException.class, () -> writer(own, User.class).write(user)),
+                    "correct the schema");
             registry.answerWith(200);
             for (var writer : List.of(writer(own, User.class), writer(own, User.class), latest)) {
                 assertArrayEquals(hex("00 00000001 0e 0261"), writer.write(user));
@@ -206,12 +206,12 @@ class AvroFormatTest {
                             .filter("POST /subjects/t-value/versions"::equals)
                             .count());
             var deposits = writer(AvroFormat.in(registry.client()), Deposit.class);
-            assertContains("'cents'", assertThrows(StreamException.class, () -> deposits.write(new Deposit(1))));
+            assertHas(assertThrows(StreamException.class, () -> deposits.write(new Deposit(1))), "'cents'");
         }
     }
 
     private static void assertBroken(String expected, KafkaFormat.Reader<?> reader, String bytes) {
-        assertContains(expected, assertThrows(IllegalArgumentException.class, () -> reader.read(hex(bytes))));
+        assertHas(assertThrows(IllegalArgumentException.class, () -> reader.read(hex(bytes))), expected);
     }
 
     @Test
@@ -260,8 +260,8 @@ class AvroFormatTest {
                         schema(record("One", "{'name':'value','type':" + type + "}")))
                 .writer(DataType.of(One.class, DataType.of(BigDecimal.class)), "t-value");
         var refusal = assertThrows(IllegalArgumentException.class, () -> writer.write(new One<>(value)));
-        assertContains("the field 'value'", refusal);
-        assertContains(expected, refusal);
+        assertHas(refusal, "the field 'value'");
+        assertHas(refusal, expected);
     }
 
     @ParameterizedTest
@@ -279,6 +279,6 @@ class AvroFormatTest {
                 sources: {in: {type: kafka, servers: 'localhost:1', topic: a}}
                 sinks: {out: {type: kafka, servers: 'localhost:1', topic: b, value-format: {type: avro, schema-file: '%s'}}}
                 """.formatted(file));
-        assertContains(expected, assertThrows(StreamException.class, spec::dryRun));
+        assertHas(assertThrows(StreamException.class, spec::dryRun), expected);
     }
 }

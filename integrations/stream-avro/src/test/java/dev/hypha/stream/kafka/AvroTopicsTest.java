@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -84,19 +84,19 @@ class AvroTopicsTest {
                                 + HexFormat.of().formatHex(each.value()))
                         .toList());
         try (Stream<Path> files = Files.list(refused)) {
-            assertContains(
-                    "the field 'user' must be a whole number of 32 bits",
+            assertHas(
                     Files.readString(files.filter(file -> file.toString().endsWith(".json"))
                             .findAny()
-                            .orElseThrow()));
+                            .orElseThrow()),
+                    "the field 'user' must be a whole number of 32 bits");
         }
-        assertContains(
-                "offset 1\",\"reason\":\"it is not Avro of the schema View: it ends too early\",\"base64\":\"AAAAAAECYQ==",
+        assertHas(
                 new String(
                         broker.records(input + "-broken", "read_committed")
                                 .getFirst()
                                 .value(),
-                        UTF_8));
+                        UTF_8),
+                "offset 1\",\"reason\":\"it is not Avro of the schema View: it ends too early\",\"base64\":\"AAAAAAECYQ==");
     }
 
     private static Options options(Map<String, String> some, Map<String, String> more) {

@@ -1,17 +1,13 @@
 package dev.hypha.stream.jdbc;
 
 import dev.hypha.checkpoint.CheckpointException;
-import dev.hypha.checkpoint.jdbc.BoundedSockets;
+import dev.hypha.checkpoint.jdbc.internal.PostgresSettings;
 import dev.hypha.checkpoint.spi.StoreOptions;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 import org.postgresql.Driver;
 
@@ -21,7 +17,6 @@ public final class PostgresDatabase {
 
     private static final String USERNAME = "username";
     private static final Pattern SECRETS = Pattern.compile("(?i)\\b(user|password|sslpassword)\\s*=|^[^?]*@");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)((localhost|127(\\.\\d+){3}|\\[::1])(,|$))+");
 
     private final String url;
     private final Map<String, String> login;
@@ -83,30 +78,16 @@ public final class PostgresDatabase {
         return new PostgresDatabase(url, changed, timeout);
     }
 
-    Connection connect() throws SQLException {
-        return Objects.requireNonNull(new Driver().connect(url, defaults()));
-    }
-
-    /// The driver's properties, which those of the URL override.
-    Properties defaults() {
-        String hosts = Objects.requireNonNull(Driver.parseURL(url, null)).getProperty("PGHOST", "");
-        Properties properties = new Properties();
-        Optional.ofNullable(login.get(USERNAME)).ifPresent(name -> properties.setProperty("user", name));
-        password().ifPresent(password -> properties.setProperty("password", password));
-        properties.setProperty("sslmode", LOOPBACK.matcher(hosts).matches() ? "prefer" : "verify-full");
-        properties.setProperty("connectTimeout", String.valueOf(timeout.toSeconds()));
+    PostgresSettings settings() {
         // The server's own timeout comes first, as its message says more.
-        properties.setProperty("socketTimeout", String.valueOf(timeout.toSeconds() + 2));
-        properties.setProperty("socketFactory", BoundedSockets.class.getName());
-        properties.setProperty("socketFactoryArg", String.valueOf(timeout.toMillis()));
-        properties.setProperty("tcpKeepAlive", "true");
-        // By default the driver stays with the first host that answers, also if that is a standby.
-        properties.setProperty("targetServerType", hosts.contains(",") ? "primary" : "any");
-        // Behind a pooler, each transaction may reach a session that lacks the statements of the one before.
-        properties.setProperty("prepareThreshold", "0");
-        properties.setProperty("logServerErrorDetail", "false"); // details contain whole rows
-        properties.setProperty("ApplicationName", "hypha-stream");
-        return properties;
+        return new PostgresSettings(
+                "hypha-stream",
+                url,
+                Optional.ofNullable(login.get(USERNAME)),
+                this::password,
+                timeout,
+                timeout.plusSeconds(2),
+                PostgresSettings.Tls.VERIFY);
     }
 
     private Optional<String> password() {

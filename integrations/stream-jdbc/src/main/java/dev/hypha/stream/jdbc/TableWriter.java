@@ -48,7 +48,7 @@ final class TableWriter<T> implements Sink.Writer<T>, TransactionalSink.Transact
 
     static <T> TableWriter<T> open(Target target, Sink.Context<T> context, boolean hasMarker) throws IOException {
         try {
-            Connection connection = target.database().connect();
+            Connection connection = target.database().settings().connect();
             try {
                 TableWriter<T> writer = new TableWriter<>(target, connection, context);
                 writer.prepare(hasMarker);

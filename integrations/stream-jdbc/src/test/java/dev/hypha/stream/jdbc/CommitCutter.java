@@ -1,20 +1,13 @@
 package dev.hypha.stream.jdbc;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.hypha.checkpoint.jdbc.Postgres;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.TcpRelay;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A proxy in front of [Postgres] that drops connections at the COMMIT of transactions with results.
 final class CommitCutter implements Closeable {
@@ -32,84 +25,57 @@ final class CommitCutter implements Closeable {
 
     final Queue<Cut> planned = new ConcurrentLinkedQueue<>();
     final Queue<Cut> done = new ConcurrentLinkedQueue<>();
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final TcpRelay relay;
 
     CommitCutter() throws IOException {
-        untilClosed(() -> {
-            while (true) {
-                Socket client = listener.accept();
-                untilClosed(() -> relay(client));
-            }
-        });
+        relay = new TcpRelay(Postgres.shared().port(), Cutting::new);
     }
 
     /// Without prepared statements, each COMMIT is sent as text.
     PostgresDatabase database() {
-        return PostgresDatabase.at("jdbc:postgresql://127.0.0.1:" + listener.getLocalPort()
+        return PostgresDatabase.at("jdbc:postgresql://127.0.0.1:" + relay.port()
                         + "/postgres?sslmode=disable&preferQueryMode=simple")
                 .username("postgres");
     }
 
-    private static void untilClosed(Callable<?> work) {
-        Thread.startVirtualThread(new FutureTask<>(work));
-    }
+    private final class Cutting implements TcpRelay.Filter {
+        private boolean hasResults;
+        private volatile Cut cut;
 
-    private boolean relay(Socket client) throws Exception {
-        try (client;
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), Postgres.port())) {
-            client.setTcpNoDelay(true);
-            server.setTcpNoDelay(true);
-            AtomicBoolean isCut = new AtomicBoolean();
-            CountDownLatch answered = new CountDownLatch(1);
-            untilClosed(() -> {
-                byte[] bytes = new byte[8192];
-                for (int count; (count = server.getInputStream().read(bytes)) > 0 && !isCut.get(); ) {
-                    client.getOutputStream().write(bytes, 0, count);
-                }
-                answered.countDown();
+        @Override
+        public boolean toServer(String bytes, Socket client) throws IOException {
+            if (!bytes.contains("COMMIT\0")) {
+                hasResults |= bytes.contains(PAGE);
                 return true;
-            });
-            DataInputStream in = new DataInputStream(client.getInputStream());
-            server.getOutputStream().write(message(in, 0));
-            boolean hasResults = false;
-            while (true) {
-                byte[] message = message(in, 1);
-                String text = new String(message, ISO_8859_1);
-                Cut cut = hasResults && text.contains("COMMIT\0") ? planned.poll() : null;
-                hasResults = text.contains(PAGE);
-                isCut.set(cut != null);
-                if (cut == Cut.DELAYED) {
-                    client.shutdownOutput();
-                    while (Postgres.sql("SELECT 1 FROM pg_locks WHERE NOT granted")
-                            .isEmpty()) {
-                        Thread.sleep(20);
-                    }
-                }
-                if (cut == Cut.BEFORE) {
-                    return done.add(cut);
-                }
-                server.getOutputStream().write(message);
-                if (cut != null) {
-                    answered.await();
-                    return done.add(cut);
-                }
             }
+            cut = hasResults ? planned.poll() : null;
+            hasResults = false;
+            if (cut == Cut.BEFORE) {
+                return drop(client);
+            } else if (cut == Cut.DELAYED) {
+                client.shutdownOutput();
+                Await.until(() -> !ViewsTable.sql("SELECT 1 FROM pg_locks WHERE NOT granted")
+                        .isEmpty());
+            }
+            return true;
         }
-    }
 
-    /// Reads a message. The first of a connection has no byte for its type.
-    private static byte[] message(DataInputStream in, int typeBytes) throws IOException {
-        byte[] type = in.readNBytes(typeBytes);
-        int length = in.readInt();
-        return ByteBuffer.allocate(typeBytes + length)
-                .put(type)
-                .putInt(length)
-                .put(in.readNBytes(length - Integer.BYTES))
-                .array();
+        @Override
+        public boolean toClient(String bytes, Socket client) throws IOException {
+            return cut == null || drop(client);
+        }
+
+        private boolean drop(Socket client) throws IOException {
+            if (!client.isClosed()) {
+                client.close();
+                done.add(cut);
+            }
+            return false;
+        }
     }
 
     @Override
     public void close() throws IOException {
-        listener.close();
+        relay.close();
     }
 }

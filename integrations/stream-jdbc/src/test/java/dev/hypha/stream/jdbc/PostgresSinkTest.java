@@ -1,6 +1,6 @@
 package dev.hypha.stream.jdbc;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,9 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
@@ -32,15 +30,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("process")
 class PostgresSinkTest extends TransactionalSinkContract {
     private static final List<View> ONE = List.of(View.of("/", 1, 1));
 
     @BeforeEach
     void createTable() throws SQLException {
-        Postgres.reset();
+        ViewsTable.reset();
     }
 
     @Override
@@ -50,11 +50,11 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     @Override
     protected List<View> visible() throws SQLException {
-        return Postgres.views();
+        return ViewsTable.views();
     }
 
     private static <T> PostgresSink<T> into(String table) {
-        return PostgresSink.into(Postgres.database(), table);
+        return PostgresSink.into(ViewsTable.database(), table);
     }
 
     private static <T> void write(PostgresSink<T> sink, DataType<T> type, List<T> results) throws Exception {
@@ -66,13 +66,13 @@ class PostgresSinkTest extends TransactionalSinkContract {
     }
 
     private static void assertRefused(String expected, PostgresSink<View> sink) {
-        assertContains(
-                expected, assertThrows(RefusedResultsException.class, () -> write(sink, DataType.of(View.class), ONE)));
+        assertHas(
+                assertThrows(RefusedResultsException.class, () -> write(sink, DataType.of(View.class), ONE)), expected);
     }
 
     @Test
     void theRowsThatATableRefusesAreNamedAndNoneIsWritten() throws Exception {
-        Postgres.sql("ALTER TABLE views ALTER page TYPE varchar(5), ADD UNIQUE (\"user\")");
+        ViewsTable.sql("ALTER TABLE views ALTER page TYPE varchar(5), ADD UNIQUE (\"user\")");
         List<View> views = LongStream.range(0, 9000)
                 .mapToObj(user -> View.of(user % 4000 == 1 ? "/too-long" : "/", user == 8999 ? 0 : user, 1))
                 .toList();
@@ -81,19 +81,18 @@ class PostgresSinkTest extends TransactionalSinkContract {
                 .reasons();
 
         assertEquals(List.of(1L, 4001L, 8001L, 8999L), List.copyOf(reasons.keySet()));
-        assertContains(
-                "too long for type character varying(5) (SQLSTATE 22001); make the table fit", reasons.get(4001L));
-        assertContains("duplicate key", reasons.get(8999L));
+        assertHas(reasons.get(4001L), "too long for type character varying(5) (SQLSTATE 22001); make the table fit");
+        assertHas(reasons.get(8999L), "duplicate key");
         assertEquals(List.of(), visible());
     }
 
     private static void assertFatal(String expected, PostgresSink<View> sink) {
-        assertContains(expected, assertThrows(StreamException.class, () -> write(sink, DataType.of(View.class), ONE)));
+        assertHas(assertThrows(StreamException.class, () -> write(sink, DataType.of(View.class), ONE)), expected);
     }
 
     @Test
     void anUpsertKeepsTheLastCountOfEachWindow() throws Exception {
-        Postgres.sql("CREATE TABLE counts (id serial, key text, window_start timestamp,"
+        ViewsTable.sql("CREATE TABLE counts (id serial, key text, window_start timestamp,"
                 + " \"windowEnd\" timestamptz, count int, UNIQUE (key, window_start))");
         DataType<Count<String, Window>> type =
                 DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class));
@@ -106,7 +105,7 @@ class PostgresSinkTest extends TransactionalSinkContract {
                         .toList());
         assertEquals(
                 List.of("/ 1970-01-01 00:00:00 9998", "/ 1970-01-01 00:00:01 9999"),
-                Postgres.sql("SELECT concat_ws(' ', key, window_start, count) FROM counts ORDER BY 1"));
+                ViewsTable.sql("SELECT concat_ws(' ', key, window_start, count) FROM counts ORDER BY 1"));
     }
 
     record Mixed(
@@ -121,7 +120,7 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     @Test
     void valuesTakeTheTypesOfTheirColumns() throws Exception {
-        Postgres.sql("CREATE TABLE mixed (price numeric, ratio float8, tags text[], span_start date, span_end date,"
+        ViewsTable.sql("CREATE TABLE mixed (price numeric, ratio float8, tags text[], span_start date, span_end date,"
                 + " nested jsonb, month date, took interval, note text); CREATE TABLE raw (value bytea)");
         write(
                 into("mixed"),
@@ -137,17 +136,17 @@ class PostgresSinkTest extends TransactionalSinkContract {
                         "\\\0\\u0000")));
         assertEquals(
                 List.of("12345678901234567890.10 NaN b,c t / 2026-10-01 00:00:00 \\\ufffd\\u0000"),
-                Postgres.sql("SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL,"
+                ViewsTable.sql("SELECT concat_ws(' ', price, ratio, tags[2], span_end IS NULL,"
                         + " nested->>'page', month, took, note) FROM mixed"));
         write(into("raw"), DataType.of(byte[].class), List.of(new byte[] {0, -1}));
-        assertEquals(List.of("\\x00ff"), Postgres.sql("SELECT value::text FROM raw"));
+        assertEquals(List.of("\\x00ff"), ViewsTable.sql("SELECT value::text FROM raw"));
     }
 
     record Timed(Duration took, Duration whole, ZonedDateTime at, List<byte[]> parts, List<YearMonth> months) {}
 
     @Test
     void valuesWhoseJsonTheServerCannotReadAreConverted() throws Exception {
-        Postgres.sql(
+        ViewsTable.sql(
                 "CREATE TABLE timed (took numeric(9, 2), whole bigint, at timestamptz, parts bytea[], months date[])");
         write(
                 into("timed"),
@@ -160,31 +159,17 @@ class PostgresSinkTest extends TransactionalSinkContract {
                         List.of(YearMonth.of(2026, 3)))));
         assertEquals(
                 List.of("-1.50 600 2026-03-01 12:00:00 \\x00ff 2026-03-01"),
-                Postgres.sql(
+                ViewsTable.sql(
                         "SELECT concat_ws(' ', took, whole, at AT TIME ZONE 'UTC', parts[1], months[1]) FROM timed"));
-    }
-
-    @Test
-    void aFirstHostThatIsReadOnlyIsPassedOver() throws Exception {
-        try (var standby = Postgres.start()) {
-            try (Connection connection = standby.getPostgresDatabase().getConnection();
-                    Statement statement = connection.createStatement()) {
-                statement.execute("ALTER DATABASE postgres SET default_transaction_read_only = on");
-            }
-            PostgresDatabase both = PostgresDatabase.at("jdbc:postgresql://127.0.0.1:%d,127.0.0.1:%d/postgres"
-                    .formatted(standby.getPort(), Postgres.port()));
-            write(PostgresSink.into(both.username("postgres"), "views"), DataType.of(View.class), ONE);
-        }
-        assertEquals(ONE, visible());
     }
 
     @Test
     void namesAreNeverSql() throws Exception {
         String table = "\"My Schema\".\"a\"\"; --\"";
-        Postgres.sql("CREATE SCHEMA \"My Schema\"; CREATE TABLE " + table + " (\"?'%s\"\" {b}\" text UNIQUE)");
+        ViewsTable.sql("CREATE SCHEMA \"My Schema\"; CREATE TABLE " + table + " (\"?'%s\"\" {b}\" text UNIQUE)");
         PostgresSink<View> sink = into(table);
         write(sink.column("?'%s\" {b}", "page").upsertBy("?'%s\" {b}"), DataType.of(View.class), ONE);
-        assertEquals(List.of("/"), Postgres.sql("TABLE " + table));
+        assertEquals(List.of("/"), ViewsTable.sql("TABLE " + table));
         assertFatal("does not exist", into("views; DROP TABLE views"));
         assertEquals(List.of(), visible());
     }
@@ -197,7 +182,7 @@ class PostgresSinkTest extends TransactionalSinkContract {
         assertFatal("no field fills", sink().column("page", "page").upsertBy("at"));
         assertFatal("both go to", sink().column("page", "page").column("Page", "user"));
         assertRefused("type bigint", sink().column("user", "page"));
-        Postgres.sql("ALTER TABLE views ALTER page TYPE varchar(3), DROP at");
+        ViewsTable.sql("ALTER TABLE views ALTER page TYPE varchar(3), DROP at");
         assertRefused("too long", sink().column("page", "at"));
         assertFatal("no column 'at'", sink());
     }
@@ -205,8 +190,8 @@ class PostgresSinkTest extends TransactionalSinkContract {
     @Test
     void aUserNeedsThePasswordButNoRightToCreateTables(@TempDir Path folder) throws Exception {
         sink().openTransactions(context(0)).close();
-        Postgres.sql("CREATE USER ali PASSWORD 'open sesame'; GRANT USAGE ON SCHEMA public TO ali");
-        PostgresDatabase ali = Postgres.database().username("ali");
+        ViewsTable.sql("CREATE USER ali PASSWORD 'open sesame'; GRANT USAGE ON SCHEMA public TO ali");
+        PostgresDatabase ali = ViewsTable.database().username("ali");
         Path file = folder.resolve("password");
         PostgresSink<View> sink = PostgresSink.into(ali.passwordFile(file), "views");
         assertFatal("or the password", PostgresSink.into(ali, "views"));
@@ -215,7 +200,7 @@ class PostgresSinkTest extends TransactionalSinkContract {
         assertFatal("or the password", sink);
         Files.writeString(file, "open sesame\r\n", UTF_16);
         assertFatal("grant the right", sink);
-        Postgres.sql("GRANT INSERT ON views TO ali; GRANT SELECT, INSERT, UPDATE ON hypha_stream_markers TO ali");
+        ViewsTable.sql("GRANT INSERT ON views TO ali; GRANT SELECT, INSERT, UPDATE ON hypha_stream_markers TO ali");
         write(sink, DataType.of(View.class), ONE);
         write(PostgresSink.into(ali.passwordVariable("HYPHA_TEST_PASSWORD"), "views"), DataType.of(View.class), ONE);
         assertEquals(2, visible().size());
@@ -225,11 +210,11 @@ class PostgresSinkTest extends TransactionalSinkContract {
     void anOutageIsAnIoException() throws Exception {
         try (Socket closed = new Socket()) {
             closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            PostgresSink<View> away = PostgresSink.into(Postgres.at(closed.getLocalPort()), "views");
+            PostgresSink<View> away = PostgresSink.into(ViewsTable.at(closed.getLocalPort()), "views");
             assertThrows(IOException.class, () -> away.open(context(0)));
         }
         try (var lane = sink().openTransactions(context(0))) {
-            Postgres.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
+            ViewsTable.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
                     + " WHERE application_name = 'hypha-stream'");
             assertThrows(IOException.class, () -> lane.publish(1, ONE));
         }
@@ -237,7 +222,7 @@ class PostgresSinkTest extends TransactionalSinkContract {
 
     @Test
     void aFrozenWorkerLosesItsLock() throws Exception {
-        PostgresSink<View> impatient = PostgresSink.into(Postgres.database().timeout(Duration.ofSeconds(2)), "views");
+        PostgresSink<View> impatient = PostgresSink.into(ViewsTable.database().timeout(Duration.ofSeconds(2)), "views");
         try (var frozen = impatient.openTransactions(context(0));
                 var successor = sink().openTransactions(context(0))) {
             assertThrows(

@@ -9,6 +9,7 @@ import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.View;
 import dev.hypha.stream.connect.Generator;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Trial;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -18,12 +19,13 @@ import org.junit.jupiter.api.Timeout;
 
 /// Connections that drop during COMMIT. `-Dhypha.trial=true` runs the full length.
 @Tag("trial")
+@Tag("process")
 class PostgresTrialTest {
     @Test
     @Timeout(600)
     void postgresDroppedCommit() throws Exception {
-        int cuts = Boolean.getBoolean("hypha.trial") ? 60 : 3;
-        Postgres.reset();
+        int cuts = Trial.size(3, 60);
+        ViewsTable.reset();
         Generator<View> views = Generator.of(PostgresTrialTest::view).perSecond(1000);
         try (var proxy = new CommitCutter();
                 var store = new MemoryCheckpointStore();
@@ -46,7 +48,7 @@ class PostgresTrialTest {
                     LongStream.range(0, job.progress().events())
                             .mapToObj(PostgresTrialTest::view)
                             .toList(),
-                    Postgres.views(),
+                    ViewsTable.views(),
                     "");
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The sink finds the marker that a release has left in a database.
 @Timeout(120)
+@Tag("process")
 class ReleasedPostgresTest {
     private static final String DUMP = "tables.sql";
 
@@ -33,12 +35,12 @@ class ReleasedPostgresTest {
     /// Writes the fixture into a folder: the job's checkpoints, and all tables.
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[0]);
-        Postgres.reset();
-        HalfPublishedJob.begin(PostgresSink.into(Postgres.database(), "views"), folder);
-        List<String> dump = new ArrayList<>(Postgres.sql(DEFINITIONS));
-        for (String table : Postgres.sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")) {
-            dump.addAll(Postgres.sql("SELECT format('INSERT INTO " + table + " SELECT (%L::" + table + ").*;', t) FROM "
-                    + table + " t"));
+        ViewsTable.reset();
+        HalfPublishedJob.begin(PostgresSink.into(ViewsTable.database(), "views"), folder);
+        List<String> dump = new ArrayList<>(ViewsTable.sql(DEFINITIONS));
+        for (String table : ViewsTable.sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")) {
+            dump.addAll(ViewsTable.sql("SELECT format('INSERT INTO " + table + " SELECT (%L::" + table
+                    + ").*;', t) FROM " + table + " t"));
         }
         Files.write(folder.resolve(DUMP), dump);
     }
@@ -47,11 +49,11 @@ class ReleasedPostgresTest {
     @MethodSource(Releases.ALL)
     void whatAReleaseHasPublishedIsNotPublishedAgain(String release) throws Exception {
         Releases.unpack(release, "postgres.zip", folder);
-        Postgres.reset();
-        Postgres.sql("DROP TABLE views; " + Files.readString(folder.resolve(DUMP)));
+        ViewsTable.reset();
+        ViewsTable.sql("DROP TABLE views; " + Files.readString(folder.resolve(DUMP)));
 
-        HalfPublishedJob.finish(PostgresSink.into(Postgres.database(), "views"), folder);
+        HalfPublishedJob.finish(PostgresSink.into(ViewsTable.database(), "views"), folder);
 
-        assertSameBag(HalfPublishedJob.RESULTS, Postgres.views(), release);
+        assertSameBag(HalfPublishedJob.RESULTS, ViewsTable.views(), release);
     }
 }

@@ -1,6 +1,6 @@
 package dev.hypha.stream.jdbc;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -56,7 +56,7 @@ class SettingsTest {
             """)
     void wrongOptionsAreRefusedWithoutShowingSecrets(String sink, String expected) {
         String message = assertThrows(StreamException.class, () -> check(sink)).getMessage();
-        assertContains(expected, message);
+        assertHas(message, expected);
         assertFalse(message.contains("sesame"), message);
     }
 
@@ -72,6 +72,8 @@ class SettingsTest {
     void onlyLoopbackGoesWithoutTlsUnlessAsked(String address, String mode) {
         String url = "jdbc:postgresql://" + address;
         assertEquals(
-                mode, Driver.parseURL(url, PostgresDatabase.at(url).defaults()).getProperty("sslmode"));
+                mode,
+                Driver.parseURL(url, PostgresDatabase.at(url).settings().properties())
+                        .getProperty("sslmode"));
     }
 }

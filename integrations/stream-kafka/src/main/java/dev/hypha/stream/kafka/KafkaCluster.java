@@ -1,5 +1,6 @@
 package dev.hypha.stream.kafka;
 
+import dev.hypha.spi.internal.Loopback;
 import dev.hypha.stream.Columns;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// Methods throw [IllegalArgumentException] for a wrong name or value.
 public final class KafkaCluster {
     private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+]):(\\d{1,5})");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[::1]):\\d+");
     private static final int PORT_MAX = 65_535;
 
     private final List<String> servers;
@@ -80,7 +80,9 @@ public final class KafkaCluster {
     }
 
     void check() {
-        if (!properties.containsKey("security.protocol") && !servers.stream().allMatch(LOOPBACK.asMatchPredicate())) {
+        if (!properties.containsKey("security.protocol")
+                && !servers.stream()
+                        .allMatch(server -> Loopback.isHost(server.substring(0, server.lastIndexOf(':'))))) {
             throw new IllegalArgumentException(this + " is not on loopback, so set the property security.protocol:"
                     + " SSL or SASL_SSL, or PLAINTEXT to do without encryption");
         }

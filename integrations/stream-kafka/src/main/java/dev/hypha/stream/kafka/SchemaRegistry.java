@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.Loopback;
 import dev.hypha.text.RowFields;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,10 +20,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -30,7 +31,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// The address of a schema registry with Confluent's REST API, and the login to it. It keeps no connection. Immutable.
 ///
@@ -39,7 +39,6 @@ public final class SchemaRegistry {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern URL =
             Pattern.compile("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/[\\w./~-]*)?");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d+){3}|\\[::1]");
     private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
     private static final long PATIENCE_SECONDS = 10;
     private static final long ANSWER_BYTES_MAX = 16 << 20;
@@ -58,8 +57,7 @@ public final class SchemaRegistry {
     /// The registry at an `https` address, or at an `http` address on loopback.
     public static SchemaRegistry at(String url) {
         SchemaRegistry registry = atPlaintext(url);
-        if (url.startsWith("http:")
-                && !LOOPBACK.matcher(URI.create(url).getHost()).matches()) {
+        if (url.startsWith("http:") && !Loopback.isHost(URI.create(url).getHost())) {
             throw new IllegalArgumentException(
                     registry + " is not on loopback, so use https, or set plaintext to do without encryption");
         }
@@ -142,7 +140,7 @@ public final class SchemaRegistry {
 
     private HttpResponse<String> send(HttpRequest request) throws IOException {
         // Formats ask once for each schema, so a lasting client would only hold a thread.
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        HttpClient.Builder builder = HttpClients.builder(Duration.ofSeconds(PATIENCE_SECONDS));
         trusted.map(this::trusting).ifPresent(builder::sslContext);
         HttpClient client = builder.build();
         try {
@@ -166,19 +164,11 @@ public final class SchemaRegistry {
 
     private SSLContext trusting(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("trusted-" + store.size(), each);
-            }
-            if (store.size() == 0) {
+            var roots = CertificateFactory.getInstance("X.509").generateCertificates(in);
+            if (roots.isEmpty()) {
                 throw new CertificateException("it is empty");
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return HttpClients.tls(roots);
         } catch (IOException | GeneralSecurityException e) {
             throw KafkaFailures.fatal("the file '" + file + "' with the certificates of " + this + " cannot be read ("
                     + e.getClass().getSimpleName() + "); provide it as PEM on every node");

@@ -6,6 +6,7 @@ import dev.hypha.stream.spi.EventJson;
 import dev.hypha.testkit.FreePorts;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 /// The controller has its own JVM, so that it notices the broker's absence. If both restart together, the broker may
 /// abort a transaction just as its partitions lose their leader, and then leaves it open for ever.
 final class Broker extends Brokers {
-    static final boolean IS_TRIAL = Boolean.getBoolean("hypha.trial");
     static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
     private static final String RIGHTS = """
@@ -101,7 +101,13 @@ final class Broker extends Brokers {
                 transaction.abort.timed.out.transaction.cleanup.interval.ms=%6$s
                 %7$s
                 """.formatted(
-                address, loginAddress, controllerPort, LOGIN, folder.resolve("data"), IS_TRIAL ? 10_000 : 500, RIGHTS));
+                        address,
+                        loginAddress,
+                        controllerPort,
+                        LOGIN,
+                        folder.resolve("data"),
+                        Trial.FULL ? 10_000 : 500,
+                        RIGHTS));
     }
 
     static ChildJvm server(Path settings) throws IOException {

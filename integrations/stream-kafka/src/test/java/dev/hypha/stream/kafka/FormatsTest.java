@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -58,7 +58,7 @@ class FormatsTest {
             try {
                 assertNotEquals(POSITION, Position.read(changed));
             } catch (StreamException e) {
-                assertContains("unknown format", e);
+                assertHas(e, "unknown format");
             }
         }
     }
@@ -109,8 +109,8 @@ class FormatsTest {
     @Test
     void theBytesOfARegistryAreRecognizedWhereJsonIsExpected() {
         var views = PlainFormat.VALUES.reader(DataType.of(View.class), EventFormat.DEFAULT);
-        assertContains(
-                "need a value-format",
-                assertThrows(IllegalArgumentException.class, () -> views.read(new byte[] {0, 0, 0, 0, 7, 2})));
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> views.read(new byte[] {0, 0, 0, 0, 7, 2})),
+                "need a value-format");
     }
 }

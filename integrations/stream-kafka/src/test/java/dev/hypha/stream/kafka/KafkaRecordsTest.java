@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,11 +26,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Keys, headers, timestamps, tombstones and formats.
 @Timeout(120)
+@Tag("process")
 class KafkaRecordsTest {
     private static final DataType<KafkaRecord<Long, String>> RECORDS = KafkaRecord.type(Long.class, String.class);
 
@@ -99,7 +101,7 @@ class KafkaRecordsTest {
             Jobs.await(job, () -> job.progress().published() >= 4);
         }
         assertEquals(sent, described(output));
-        assertContains("offset 3\",\"reason\":\"its key does not fit", described(aside));
+        assertHas(described(aside), "offset 3\",\"reason\":\"its key does not fit");
     }
 
     @Test
@@ -115,7 +117,7 @@ class KafkaRecordsTest {
                 .open(new Sink.Context<>("lane", RECORDS, Optional.empty()))) {
             writer.write(List.of(written, tombstone));
             List<KafkaRecord<Long, String>> future = List.of(written.withTimestamp(time.plus(Duration.ofDays(9))));
-            assertContains("message.timestamp", assertThrows(StreamException.class, () -> writer.write(future)));
+            assertHas(assertThrows(StreamException.class, () -> writer.write(future)), "message.timestamp");
         }
         try (RunningStream job = StreamJob.of(
                         (in, out) -> in.events("in", RECORDS, KafkaSource.of(broker.cluster, topic))
@@ -163,7 +165,7 @@ class KafkaRecordsTest {
         send("1", null, null);
         send("2", "two", null);
         KafkaSource<String> source = KafkaSource.of(broker.cluster, topic);
-        assertContains("set skip-tombstones", Jobs.failure(texts(source)));
+        assertHas(Jobs.failure(texts(source)), "set skip-tombstones");
         try (RunningStream job = texts(source.skipTombstones()).start()) {
             Jobs.await(job, () -> !received.isEmpty());
         }
@@ -207,10 +209,10 @@ class KafkaRecordsTest {
     void keysThatCannotBeWrittenAreRefusedAtTheStart() {
         KafkaSink<KafkaRecord<Long, String>> keyed =
                 KafkaSink.<KafkaRecord<Long, String>>into(broker.cluster, topic).keyedBy("key");
-        assertContains("its own key", assertThrows(IllegalArgumentException.class, () -> keyed.check(RECORDS)));
+        assertHas(assertThrows(IllegalArgumentException.class, () -> keyed.check(RECORDS)), "its own key");
         KafkaSink<View> formatted = KafkaSink.<View>into(broker.cluster, topic).keyFormat(PlainFormat.VALUES);
-        assertContains(
-                "of the type KafkaRecord",
-                assertThrows(IllegalArgumentException.class, () -> formatted.check(DataType.of(View.class))));
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> formatted.check(DataType.of(View.class))),
+                "of the type KafkaRecord");
     }
 }

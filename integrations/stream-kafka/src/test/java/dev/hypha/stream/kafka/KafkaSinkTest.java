@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,9 +25,11 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("process")
 class KafkaSinkTest extends TransactionalSinkContract {
     private Broker broker;
     private String topic;
@@ -70,16 +72,15 @@ class KafkaSinkTest extends TransactionalSinkContract {
     @Test
     void markersThatWouldExpireOrAreDamagedEndTheJob() throws Exception {
         KafkaSink<View> expiring = sink().markersIn(broker.topic(1));
-        assertContains(
-                "set it to compact", assertThrows(StreamException.class, () -> expiring.openTransactions(context(0))));
+        assertHas(
+                assertThrows(StreamException.class, () -> expiring.openTransactions(context(0))), "set it to compact");
         sink().openTransactions(context(0)).close();
         try (var producer = broker.cluster.producer(Map.of())) {
             producer.send(new ProducerRecord<>(
                             KafkaSink.MARKERS, context(0).lane().getBytes(UTF_8), new byte[] {-1, 0}))
                     .get();
         }
-        assertContains(
-                "is not a number", assertThrows(StreamException.class, () -> sink().openTransactions(context(0))));
+        assertHas(assertThrows(StreamException.class, () -> sink().openTransactions(context(0))), "is not a number");
     }
 
     @Test
@@ -91,8 +92,8 @@ class KafkaSinkTest extends TransactionalSinkContract {
         });
         try (var lane = DoomedJob.sink(broker.cluster.property("transaction.timeout.ms", "500"), topic)
                 .openTransactions(context(0))) {
-            assertContains(
-                    "transaction.timeout.ms", assertThrows(IOException.class, () -> lane.publish(1, Jobs.views(0, 9))));
+            assertHas(
+                    assertThrows(IOException.class, () -> lane.publish(1, Jobs.views(0, 9))), "transaction.timeout.ms");
         } finally {
             DoomedJob.observe(_ -> {});
         }
@@ -106,7 +107,7 @@ class KafkaSinkTest extends TransactionalSinkContract {
     @Test
     void aMistypedTopicIsNotCreated() throws Exception {
         topic = "mistyped";
-        assertContains("does not exist", assertThrows(IOException.class, () -> sink().open(context(0))));
+        assertHas(assertThrows(IOException.class, () -> sink().open(context(0))), "does not exist");
         assertFalse(broker.ask(admin -> admin.listTopics().names()).contains(topic));
     }
 
@@ -118,7 +119,7 @@ class KafkaSinkTest extends TransactionalSinkContract {
                 RefusedResultsException refusal =
                         assertThrows(RefusedResultsException.class, () -> lane.publish(1, results));
                 assertEquals(Set.of(1L), refusal.reasons().keySet());
-                assertContains("max.message.bytes", refusal.getMessage());
+                assertHas(refusal.getMessage(), "max.message.bytes");
             }
         }
         assertEquals(List.of(), visible());
@@ -127,8 +128,8 @@ class KafkaSinkTest extends TransactionalSinkContract {
     @Test
     void aTransactionTimeoutAboveTheBrokersLimitEndsTheJobWithItsRemedy() {
         KafkaSink<View> patient = KafkaSink.into(broker.cluster.property("transaction.timeout.ms", "99000000"), topic);
-        assertContains(
-                "lower the property", assertThrows(StreamException.class, () -> patient.openTransactions(context(0))));
+        assertHas(
+                assertThrows(StreamException.class, () -> patient.openTransactions(context(0))), "lower the property");
     }
 
     @Test
@@ -158,7 +159,7 @@ class KafkaSinkTest extends TransactionalSinkContract {
                                 "secret-files",
                                 Map.of("sasl.jaas.config", file)),
                         Assertions::fail));
-        assertContains("cannot be read", assertThrows(StreamException.class, () -> sink.open(context(0))));
+        assertHas(assertThrows(StreamException.class, () -> sink.open(context(0))), "cannot be read");
         for (String wrong : List.of(
                 Broker.LOGIN + "username=ali password=barley;",
                 Broker.LOGIN + "password=open barley;",

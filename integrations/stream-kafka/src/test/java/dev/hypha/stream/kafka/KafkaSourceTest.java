@@ -1,7 +1,7 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,10 +27,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("process")
 class KafkaSourceTest {
     private final MemoryCheckpointStore store = new MemoryCheckpointStore();
     private final Queue<View> received = new ConcurrentLinkedQueue<>();
@@ -76,7 +78,7 @@ class KafkaSourceTest {
         }
         assertSameBag(Jobs.views(0, total), received, "");
         source = KafkaSource.of(broker.cluster, "another");
-        assertContains("HYP-STREAM-003", assertThrows(StreamException.class, copy()::start));
+        assertHas(assertThrows(StreamException.class, copy()::start), "HYP-STREAM-003");
     }
 
     @Test
@@ -152,7 +154,7 @@ class KafkaSourceTest {
         broker.send(topic, 0, Jobs.views(2, 10));
         broker.ask(admin -> admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(8)))
                 .all());
-        assertContains("deleted the offsets 2 to 7 of " + topic + "-0", Jobs.failure(copy()));
+        assertHas(Jobs.failure(copy()), "deleted the offsets 2 to 7 of " + topic + "-0");
         source = source.acceptLoss();
         copyUntil(1, 4);
         assertEquals(List.of(0L, 1L, 8L, 9L), received.stream().map(View::user).toList());
@@ -167,7 +169,7 @@ class KafkaSourceTest {
             Jobs.awaitExplanation(job, "does not exist");
         }
         broker.send(broker.create(topic, 2), 0, Jobs.views(0, 10));
-        assertContains("was created again", Jobs.failure(copy()));
+        assertHas(Jobs.failure(copy()), "was created again");
     }
 
     @Test
@@ -185,7 +187,7 @@ class KafkaSourceTest {
             }
         }
         broker.send(topic, 1, Jobs.views(0, 1));
-        assertContains(topic + "-1, offset 0", Jobs.failure(copy()));
+        assertHas(Jobs.failure(copy()), topic + "-1, offset 0");
         List<Broken> broken = new CopyOnWriteArrayList<>();
         try (RunningStream job = StreamJob.of((in, out) -> in.events("in", View.class, source)
                         .brokenTo(out.sink("broken"))

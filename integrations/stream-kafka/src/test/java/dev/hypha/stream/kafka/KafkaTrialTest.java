@@ -17,6 +17,7 @@ import dev.hypha.stream.Windows;
 import dev.hypha.stream.kafka.DoomedJob.Moment;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("trial")
 @Tag("long")
+@Tag("timed")
 class KafkaTrialTest {
     private static final int PARTITIONS = 4;
 
@@ -81,9 +83,9 @@ class KafkaTrialTest {
     @Test
     @Timeout(1800)
     void kafkaKilledPublisher() throws Exception {
-        long seed = Long.getLong("hypha.test.seed", 1);
+        long seed = Trial.SEED;
         Random random = new Random(seed);
-        int kills = Broker.IS_TRIAL ? 50 : 2;
+        int kills = Trial.size(2, 50);
         for (int kill = 0; kill < kills; kill++) {
             killAt(List.of(Moment.values()).get((kill + 2) % 4), random.nextInt(3), 1 + random.nextInt(3), 5000);
         }
@@ -104,7 +106,7 @@ class KafkaTrialTest {
 
     @Test
     void kafkaAbandonedJob() throws Exception {
-        for (Moment moment : Broker.IS_TRIAL
+        for (Moment moment : Trial.FULL
                 ? List.of(Moment.BEFORE_TRANSACTION, Moment.COMMITTED, Moment.RESULTS_WRITTEN)
                 : List.of(Moment.BEFORE_TRANSACTION)) {
             killAt(moment, 1, 1, 30_000);
@@ -119,7 +121,10 @@ class KafkaTrialTest {
             broker.send(output, 1, List.of(foreign));
             assertEquals(2, Collections.frequency(broker.committed(output), foreign));
             // Within a transaction, its timeout and the 10 s between the broker's checks come first.
-            judge("killed at " + moment + ", records of others were read", killedAt, isWithin ? 30 + 10 + 2 : 2);
+            Trial.limit(
+                    "seconds after a kill at " + moment + " until records of others were read",
+                    Trial.secondsSince(killedAt),
+                    isWithin ? 30 + 10 + 2 : 2);
         }
     }
 
@@ -141,7 +146,7 @@ class KafkaTrialTest {
 
     @Test
     void kafkaBrokerAway() throws Exception {
-        Duration timeout = Duration.ofSeconds(Broker.IS_TRIAL ? 30 : 3);
+        Duration timeout = Duration.ofSeconds(Trial.size(3, 30));
         CountDownLatch killed = new CountDownLatch(1);
         DoomedJob.observe(moment -> {
             if (moment == Moment.MARKER_WRITTEN && killed.getCount() > 0) {
@@ -200,7 +205,10 @@ class KafkaTrialTest {
                 producer.send(Broker.record(input, 0, View.of("busy", 0, 1000))).get();
                 return !counts.isEmpty();
             });
-            judge("with 2 s of silence allowed, the first window closed", silentAt, 3);
+            Trial.limit(
+                    "seconds until the first window closed, with 2 s of silence allowed",
+                    Trial.secondsSince(silentAt),
+                    3);
             assertEquals(new Count<>("early", Window.of(0, 1000), 2), counts.getFirst());
             Jobs.await(
                     job,
@@ -211,18 +219,12 @@ class KafkaTrialTest {
             producer.send(Broker.record(input, 2, View.of("last", 2, 2000))).get();
             long lastAt = System.nanoTime();
             Jobs.await(job, () -> counts.contains(new Count<>("last", Window.of(2_000_000, 2_001_000), 1)));
-            judge("the window of the last event closed", lastAt, 3);
+            Trial.limit("seconds until the window of the last event closed", Trial.secondsSince(lastAt), 3);
         }
     }
 
-    private static void judge(String what, long since, int secondsMax) {
-        long millis = Duration.ofNanos(System.nanoTime() - since).toMillis();
-        report(what + " after " + millis + " ms");
-        assertTrue(!Broker.IS_TRIAL || millis <= 1000L * secondsMax, what + " after " + millis + " ms");
-    }
-
     private static void report(String line) {
-        if (Broker.IS_TRIAL) {
+        if (Trial.FULL) {
             System.out.println("kafka: " + line);
         }
     }

@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -35,12 +35,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kafka as others run it: with policies, rights, tokens and interceptors.
 @Timeout(180)
+@Tag("process")
 class ManagedKafkaTest {
     private static final Sink.Context<View> LANE =
             new Sink.Context<>("managed", DataType.of(View.class), Optional.empty());
@@ -114,7 +116,7 @@ class ManagedKafkaTest {
     }
 
     private static void assertRefused(String expected, KafkaSink<View> sink) {
-        assertContains(expected, assertThrows(StreamException.class, () -> sink.openTransactions(LANE)));
+        assertHas(assertThrows(StreamException.class, () -> sink.openTransactions(LANE)), expected);
     }
 
     private static void grant(ResourceType type, String prefix, String... rights) throws Exception {
@@ -189,9 +191,9 @@ class ManagedKafkaTest {
                                             folder.resolve("login"),
                                             "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=ali clientSecret=sesame;")),
                     "views");
-            assertContains("token service", assertThrows(IOException.class, () -> new TopicAdmin(topic)));
+            assertHas(assertThrows(IOException.class, () -> new TopicAdmin(topic)), "token service");
             status.set(401);
-            assertContains("token service", assertThrows(StreamException.class, () -> new TopicAdmin(topic)));
+            assertHas(assertThrows(StreamException.class, () -> new TopicAdmin(topic)), "token service");
             status.set(200);
             new TopicAdmin(topic).close();
         } finally {

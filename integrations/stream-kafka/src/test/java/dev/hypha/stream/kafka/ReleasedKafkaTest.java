@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The sink finds the marker that a release has left in Kafka, and the source understands that release's offsets.
 @Timeout(180)
+@Tag("process")
 class ReleasedKafkaTest {
     /// A line for each record: its topic, partition, key and value, separated by tabs.
     private static final String RECORDS = "records.tsv";

@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -29,7 +29,7 @@ class SchemaRegistryTest {
 
     private static void assertRefused(String expected, SchemaRegistry registry) {
         StreamException refusal = assertThrows(StreamException.class, () -> first(registry));
-        assertContains(expected, refusal);
+        assertHas(refusal, expected);
         assertFalse(refusal.getMessage().contains("sesame"), refusal::getMessage);
     }
 
@@ -47,9 +47,9 @@ class SchemaRegistryTest {
             Files.writeString(login, "eve:sesame");
             assertRefused("status 401", registry);
             Files.writeString(login, "ali:sesame\n");
-            assertContains("long", first(registry));
+            assertHas(first(registry), "long");
             server.answerWith(503);
-            assertContains("status 503", assertThrows(IOException.class, () -> first(registry)));
+            assertHas(assertThrows(IOException.class, () -> first(registry)), "status 503");
         }
     }
 
@@ -69,7 +69,7 @@ class SchemaRegistryTest {
             SchemaRegistry registry = SchemaRegistry.at("https://127.0.0.1:" + server.port());
             assertRefused("is not trusted", registry);
             assertRefused("provide it as PEM", registry.trustFile(own.store()));
-            assertContains("long", first(registry.trustFile(own.certificate())));
+            assertHas(first(registry.trustFile(own.certificate())), "long");
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -73,7 +73,7 @@ class SettingsTest {
     private static void assertRefused(String source, String sink, String expected) {
         String message =
                 assertThrows(StreamException.class, () -> check(source, sink)).getMessage();
-        assertContains(expected, message);
+        assertHas(message, expected);
         assertFalse(message.contains("sesame"), message);
     }
 
@@ -81,6 +81,6 @@ class SettingsTest {
     void secretsComeFromTheEnvironment() {
         assertEquals("open sesame", ClientProperties.fromVariable("ssl.key.password", "HYPHA_TEST_PASSWORD"));
         KafkaCluster cluster = KafkaCluster.at("localhost:1").secretVariable("ssl.key.password", "NOT_SET");
-        assertContains("'NOT_SET'", assertThrows(StreamException.class, cluster::admin));
+        assertHas(assertThrows(StreamException.class, cluster::admin), "'NOT_SET'");
     }
 }

@@ -1,7 +1,7 @@
 package dev.hypha.stream.kafka;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,11 +96,11 @@ class ThreeBrokersTest {
 
     @Test
     void aCertificateThatIsNotTrustedEndsTheJob() {
-        assertContains(
-                "correct the credentials or the certificates",
+        assertHas(
                 Jobs.failure(StreamJob.of(Jobs.COPY)
                         .source("in", KafkaSource.of(withTls(brokers.client), "in"))
-                        .sink("out", Jobs.into(new ArrayList<>()))));
+                        .sink("out", Jobs.into(new ArrayList<>()))),
+                "correct the credentials or the certificates");
     }
 
     private static StreamSpec copyJob() {
@@ -224,7 +224,7 @@ class ThreeBrokersTest {
         awaitRefusal("has no leader", cluster, topic);
         brokers.start();
         brokers.awaitPartitions(topic, partition -> partition.leader() != null);
-        assertContains(topic, tools.transactions("find-hanging --max-transaction-timeout 0 --topic " + topic));
+        assertHas(tools.transactions("find-hanging --max-transaction-timeout 0 --topic " + topic), topic);
     }
 
     /// An error, because the producer swallows the exceptions of an interceptor.

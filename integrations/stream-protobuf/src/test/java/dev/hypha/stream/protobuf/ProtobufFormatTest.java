@@ -1,6 +1,6 @@
 package dev.hypha.stream.protobuf;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -123,7 +123,7 @@ class ProtobufFormatTest {
     }
 
     private static void assertBroken(String expected, KafkaFormat.Reader<?> reader, String bytes) {
-        assertContains(expected, assertThrows(IllegalArgumentException.class, () -> reader.read(hex(bytes))));
+        assertHas(assertThrows(IllegalArgumentException.class, () -> reader.read(hex(bytes))), expected);
     }
 
     @Test
@@ -152,13 +152,13 @@ class ProtobufFormatTest {
     @Test
     void aResultThatDoesNotFitIsRefused() {
         var users = writer(ProtobufFormat.of(USER), User.class);
-        assertContains(
-                "the field 'id' must be a whole number of 32 bits",
-                assertThrows(IllegalArgumentException.class, () -> users.write(new User(1L << 31, ""))));
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> users.write(new User(1L << 31, ""))),
+                "the field 'id' must be a whole number of 32 bits");
         var orders = writer(ProtobufFormat.of(ORDER), Order.class);
-        assertContains(
-                "'cash' must be empty beside 'card'",
-                assertThrows(IllegalArgumentException.class, () -> orders.write(order(Optional.of("visa")))));
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> orders.write(order(Optional.of("visa")))),
+                "'cash' must be empty beside 'card'");
     }
 
     @Test
@@ -179,7 +179,7 @@ class ProtobufFormatTest {
             try {
                 var _ = orders.read(damaged);
             } catch (IllegalArgumentException e) {
-                assertContains(" ", e.getMessage());
+                assertHas(e.getMessage(), " ");
             }
         }
     }
@@ -198,10 +198,10 @@ class ProtobufFormatTest {
         try (FakeRegistry registry = new FakeRegistry()) {
             KafkaFormat format = ProtobufFormat.in(registry.client(), USER);
             User user = new User(7, "");
-            assertContains(
-                    "register a schema",
+            assertHas(
                     assertThrows(
-                            IOException.class, () -> writer(format, User.class).write(user)));
+                            IOException.class, () -> writer(format, User.class).write(user)),
+                    "register a schema");
             registry.add("t-value", "PROTOBUF", "syntax = \"proto3\"; message User {}");
             assertArrayEquals(
                     hex("00 00000001 00 0807"), writer(format, User.class).write(user));
@@ -213,15 +213,15 @@ class ProtobufFormatTest {
             assertArrayEquals(
                     hex("00 00000002 0204 0807"), writer(format, User.class).write(user));
             add(registry, own.toBuilder().setPackage("other"));
-            assertContains(
-                    "has no type shop.User",
+            assertHas(
                     assertThrows(
                             StreamException.class,
-                            () -> writer(format, User.class).write(user)));
+                            () -> writer(format, User.class).write(user)),
+                    "has no type shop.User");
             var users = reader(format, User.class);
             assertEquals(user, users.read(hex("00 00000001 00 0807")));
             assertEquals(user, users.read(hex("00 00000002 0204 0807")));
-            assertContains("GET /schemas/ids/2?format=serialized", registry.requests);
+            assertHas(registry.requests, "GET /schemas/ids/2?format=serialized");
             assertBroken("and not shop.User", users, "00 00000002 00 0807");
             assertBroken("and not shop.User", users, "00 00000003 00 0807");
         }
@@ -249,7 +249,7 @@ class ProtobufFormatTest {
     }
 
     private static void assertRefused(String expected, Path file, String message) {
-        assertContains(expected, assertThrows(StreamException.class, job(file, message)::dryRun));
+        assertHas(assertThrows(StreamException.class, job(file, message)::dryRun), expected);
     }
 
     private static StreamSpec job(Path file, String message) {

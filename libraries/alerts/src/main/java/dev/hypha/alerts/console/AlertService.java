@@ -12,6 +12,7 @@ import dev.hypha.alerts.internal.watch.Watch;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.spi.ConsolePart;
 import dev.hypha.console.spi.KeyedFinding;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +24,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Observes the cluster once a period, stores what follows from it, and has it sent. Thread-safe.
 final class AlertService implements Watch.Outside, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
     private static final Duration SAVE_PERIOD = Duration.ofMinutes(1);
     private static final Duration SAVE_PERIOD_OF_SERIES = Duration.ofMillis(50);
     private static final Duration LOOK_PERIOD_MAX = Duration.ofSeconds(2);
@@ -41,7 +38,7 @@ final class AlertService implements Watch.Outside, AutoCloseable {
     private final Deliveries deliveries = new Deliveries();
     private final OtherConsoles others;
     private final List<Sender> senders;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<BackgroundLoop> loops = new CopyOnWriteArrayList<>();
 
     /// Guards the watch, the store, and what was last stored.
     private final ReentrantLock lock = new ReentrantLock();
@@ -97,27 +94,13 @@ final class AlertService implements Watch.Outside, AutoCloseable {
     }
 
     private void repeat(String name, Duration every, Step step) {
-        threads.add(Thread.ofVirtual().name(name).start(() -> {
-            try {
-                boolean hasFailed = false;
-                while (true) {
+        loops.add(new BackgroundLoop(name, () -> {
                     long begun = System.nanoTime();
-                    try {
-                        step.run();
-                        hasFailed = false;
-                    } catch (RuntimeException e) {
-                        LOG.atLevel(hasFailed ? Level.DEBUG : Level.WARN)
-                                .setCause(e)
-                                .log("{} has failed, and tries again", name);
-                        hasFailed = true;
-                    }
-                    Thread.sleep(Duration.ofNanos(
-                            Math.max(every.toNanos() / 2, every.toNanos() - (System.nanoTime() - begun))));
-                }
-            } catch (InterruptedException e) {
-                // the console closes
-            }
-        }));
+                    step.run();
+                    return Duration.ofNanos(
+                            Math.max(every.toNanos() / 2, every.toNanos() - (System.nanoTime() - begun)));
+                })
+                .start());
     }
 
     private void observe(Observation now) throws InterruptedException {
@@ -241,9 +224,9 @@ final class AlertService implements Watch.Outside, AutoCloseable {
         isClosed = true;
         boolean wasInterrupted = Thread.interrupted(); // it would close the files of the store
         senders.forEach(Sender::close);
-        threads.forEach(Thread::interrupt);
+        loops.forEach(BackgroundLoop::close);
         try {
-            for (Thread each : threads) {
+            for (BackgroundLoop each : loops) {
                 each.join();
             }
         } catch (InterruptedException e) {

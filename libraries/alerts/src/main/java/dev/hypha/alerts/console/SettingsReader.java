@@ -8,6 +8,7 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStores;
 import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.console.spi.Finding;
+import dev.hypha.spi.internal.Loopback;
 import dev.hypha.text.Options;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 /// Reads the values of a file of [AlertSettings], and notes each mistake.
 final class SettingsReader {
     private static final Set<String> NEVER = Set.of("never", "off", "no", "false");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final Pattern NUMBER = Pattern.compile("(\\d{1,15}(?:\\.\\d+)?|\\.\\d+)\\s*(%?)");
 
     private final Path folder;
@@ -154,9 +154,7 @@ final class SettingsReader {
         }
         String key = webhook.isPresent() ? "webhook" : "alertmanager";
         return url(options, key, options.text(key)).map(url -> {
-            if (!insecure
-                    && !url.getScheme().equalsIgnoreCase("https")
-                    && !LOOPBACK.matcher(url.getHost()).matches()) {
+            if (!insecure && !url.getScheme().equalsIgnoreCase("https") && !Loopback.isHost(url.getHost())) {
                 options.problem(
                         key, "would reach " + url.getHost() + " unencrypted; use https, or add 'insecure: true'");
             }

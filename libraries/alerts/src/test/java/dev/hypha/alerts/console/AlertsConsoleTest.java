@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,6 +209,7 @@ class AlertsConsoleTest {
     }
 
     @Test
+    @Tag("process")
     void aRealAlertmanagerShowsAndResolvesAnAlert() throws Exception {
         assumeTrue(Files.isExecutable(ALERTMANAGER), "needs prometheus-alertmanager");
         int port;

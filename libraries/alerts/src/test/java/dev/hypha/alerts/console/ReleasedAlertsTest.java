@@ -10,16 +10,13 @@ import dev.hypha.alerts.internal.watch.Reports;
 import dev.hypha.alerts.internal.watch.Rules;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a console has stored stays readable. [#main] writes the fixture.
 class ReleasedAlertsTest {
-    private static final Path FIXTURES = Path.of("src/test/resources/released");
 
     private static AlertStore storeIn(Path folder) {
         return new AlertStore(AlertSettings.DEFAULT.orInFolder(folder), "shop");
@@ -55,23 +51,14 @@ class ReleasedAlertsTest {
         }
     }
 
-    static Stream<Path> fixtures() throws IOException {
-        try (Stream<Path> releases = Files.list(FIXTURES)) {
-            return releases.map(it -> it.resolve("alerts.zip")).toList().stream();
-        }
+    static List<Path> fixtures() throws IOException {
+        return Fixtures.named("alerts.zip");
     }
 
     @ParameterizedTest
     @MethodSource("fixtures")
     void aStoredAlertGoesOnWithItsSamples(Path fixture, @TempDir Path folder) throws Exception {
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(fixture))) {
-            for (ZipEntry each = zip.getNextEntry(); each != null; each = zip.getNextEntry()) {
-                if (!each.isDirectory()) {
-                    Files.createDirectories(folder.resolve(each.getName()).getParent());
-                    Files.copy(zip, folder.resolve(each.getName()));
-                }
-            }
-        }
+        Fixtures.unpack(fixture, folder);
         Reports reports = new Reports(Rules.DEFAULT);
         reports.now = Reports.START.plusSeconds(700);
         try (AlertStore store = storeIn(folder)) {

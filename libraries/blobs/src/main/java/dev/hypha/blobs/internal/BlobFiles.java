@@ -1,12 +1,12 @@
 package dev.hypha.blobs.internal;
 
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class BlobFiles {
 
     /// Holds a blob. It replaces an equal one, which may be damaged.
     synchronized void add(String digest, Path draft) throws IOException {
-        Files.move(draft, path(digest), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(draft, path(digest));
         holders.merge(digest, 1, Integer::sum);
     }
 

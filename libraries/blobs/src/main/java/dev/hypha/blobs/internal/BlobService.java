@@ -2,6 +2,8 @@ package dev.hypha.blobs.internal;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.NodeBridge;
@@ -12,6 +14,7 @@ import dev.hypha.spi.internal.ErrorGuard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -145,9 +148,9 @@ public final class BlobService implements NodeService {
         return values;
     }
 
-    /// The workers that this node can ask.
-    public Workers workers() {
-        return workers;
+    /// The copies of each active worker.
+    public Map<NodeId, Outcome<List<LeaseInfo>>> list() throws InterruptedException {
+        return workers.askAll(BlobFunctionsCalls.list());
     }
 
     Leases leases() {

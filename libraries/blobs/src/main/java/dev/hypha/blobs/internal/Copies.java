@@ -3,6 +3,9 @@ package dev.hypha.blobs.internal;
 import dev.hypha.NodeId;
 import dev.hypha.SharedValueException;
 import dev.hypha.blobs.internal.Reply.Status;
+import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.blobs.internal.transfer.Pieces;
+import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -118,7 +121,7 @@ final class Copies {
 
     /// Offers a value to the partner, or else to the next worker that takes it.
     private Reply copy(Lease lease) throws InterruptedException {
-        List<NodeId> candidates = new ArrayList<>(workers.othersFor(lease.key));
+        List<NodeId> candidates = new ArrayList<>(workers.othersFor(lease.key.id()));
         @Nullable NodeId partner = lease.partner;
         if (partner != null && candidates.remove(partner)) {
             candidates.addFirst(partner);

@@ -4,6 +4,8 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.SharedValueException;
+import dev.hypha.blobs.internal.transfer.Pieces;
+import dev.hypha.blobs.internal.transfer.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,7 +46,7 @@ final class Fetcher {
         long until = leases.now() + SEARCH.toMillis();
         while (!leases.hasEnded(key)) {
             List<String> troubles = new ArrayList<>();
-            List<NodeId> others = workers.othersFor(key);
+            List<NodeId> others = workers.othersFor(key.id());
             int likely = Math.min(LIKELY, others.size());
             for (List<NodeId> group : List.of(others.subList(0, likely), others.subList(likely, others.size()))) {
                 Optional<Lease> lease = fetchFrom(group, key, troubles);
@@ -98,7 +100,7 @@ final class Fetcher {
     private Optional<Lease> download(NodeId worker, ValueKey key, LeaseInfo copy, List<String> troubles)
             throws InterruptedException {
         try {
-            Draft draft = leases.begin(key, copy.owner(), false);
+            DraftValue draft = leases.begin(key, copy.owner(), false);
             boolean isWhole = false;
             try {
                 isWhole = receive(worker, draft, troubles);
@@ -116,13 +118,13 @@ final class Fetcher {
         }
     }
 
-    private boolean receive(NodeId worker, Draft draft, List<String> troubles)
+    private boolean receive(NodeId worker, DraftValue draft, List<String> troubles)
             throws IOException, InterruptedException {
-        String key = draft.key.text();
+        String key = draft.key().text();
         Deque<JoinHandle<byte[]>> asked = new ArrayDeque<>();
         try {
-            for (long offset = 0, next = 0; offset < draft.key.bytes(); offset += Pieces.BYTES) {
-                for (; next < draft.key.bytes() && asked.size() < Pieces.WINDOW; next += Pieces.BYTES) {
+            for (long offset = 0, next = 0; offset < draft.key().bytes(); offset += Pieces.BYTES) {
+                for (; next < draft.key().bytes() && asked.size() < Pieces.WINDOW; next += Pieces.BYTES) {
                     asked.add(workers.ask(
                             worker, BlobFunctionsCalls.read(key, next).within(Pieces.TIMEOUT)));
                 }
@@ -135,13 +137,13 @@ final class Fetcher {
                 if (piece.length == 0) {
                     break;
                 }
-                draft.write(offset, piece);
+                draft.content().write(offset, piece);
                 received.add(piece.length);
             }
         } finally {
             asked.forEach(JoinHandle::cancel);
         }
-        if (draft.seal()) {
+        if (draft.content().seal()) {
             return true;
         }
         troubles.add("the copy of node " + worker + " is damaged or gone");

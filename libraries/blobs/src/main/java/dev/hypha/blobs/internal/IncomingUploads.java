@@ -3,6 +3,7 @@ package dev.hypha.blobs.internal;
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
 import dev.hypha.blobs.internal.Reply.Status;
+import dev.hypha.blobs.internal.transfer.Pieces;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,7 @@ final class IncomingUploads {
     private static final Duration SILENCE_MAX = Pieces.TIMEOUT.multipliedBy(2);
 
     /// @param partner the sender, if it keeps the value too
-    private record Open(Draft draft, Duration lifetime, Optional<NodeId> partner, AtomicLong heardAt) {}
+    private record Open(DraftValue draft, Duration lifetime, Optional<NodeId> partner, AtomicLong heardAt) {}
 
     private final NodeId self;
     private final BlobFiles files;
@@ -50,7 +51,7 @@ final class IncomingUploads {
                 copies.keptWith(known, partner);
                 return Reply.of(Status.KEPT);
             }
-            Draft draft = leases.begin(key, keptFor.orElseGet(() -> ownerOf(task)), true);
+            DraftValue draft = leases.begin(key, keptFor.orElseGet(() -> ownerOf(task)), true);
             String id = UUID.randomUUID().toString();
             open.put(id, new Open(draft, offer.lifetime(), partner, new AtomicLong(leases.now())));
             return new Reply(Status.GO_ON, id);
@@ -81,7 +82,7 @@ final class IncomingUploads {
         }
         upload.heardAt.set(leases.now());
         try {
-            upload.draft.write(offset, piece);
+            upload.draft.content().write(offset, piece);
             received.add(piece.length);
             return Reply.of(Status.GO_ON);
         } catch (IOException e) {
@@ -96,7 +97,7 @@ final class IncomingUploads {
             return forgotten();
         }
         try {
-            if (!upload.draft.seal()) {
+            if (!upload.draft.content().seal()) {
                 leases.discard(upload.draft);
                 return Reply.of(Status.DAMAGED);
             }

@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal;
 
+import dev.hypha.blobs.internal.transfer.Draft;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -70,13 +71,14 @@ final class Leases {
     /// Reserves room for a blob, which [#commit] or [#discard] must follow.
     ///
     /// @param isKept false if a call waits for it. Then even spare copies that are in use make room
-    synchronized Draft begin(ValueKey key, String owner, boolean isKept) throws Refusal {
+    synchronized DraftValue begin(ValueKey key, String owner, boolean isKept) throws Refusal {
         if (isKept) {
             checkQuota(key, owner);
         }
         makeRoom(key, isKept ? now() - IN_USE.toMillis() : Long.MAX_VALUE);
         try {
-            Draft draft = new Draft(key, owner, isKept, files.newDraft());
+            DraftValue draft =
+                    new DraftValue(key, owner, isKept, new Draft(files.newDraft(), key.bytes(), key.digest()));
             charge(key, owner, isKept, 1);
             return draft;
         } catch (IOException e) {
@@ -126,33 +128,33 @@ final class Leases {
     /// Turns a sealed draft into a lease.
     ///
     /// @return empty if the share was closed meanwhile
-    synchronized Optional<Lease> commit(Draft draft, Duration lifetime) throws Refusal {
-        @Nullable Lease before = find(draft.key.text());
-        if (before != null || hasEnded(draft.key)) {
+    synchronized Optional<Lease> commit(DraftValue draft, Duration lifetime) throws Refusal {
+        @Nullable Lease before = find(draft.key().text());
+        if (before != null || hasEnded(draft.key())) {
             discard(draft);
-            if (before != null && draft.isKept) {
+            if (before != null && draft.isKept()) {
                 keep(before);
             }
             return Optional.ofNullable(before);
         }
         try {
-            files.add(draft.key.digest(), draft.file);
+            files.add(draft.key().digest(), draft.content().file());
         } catch (IOException e) {
             discard(draft);
             throw new Refusal(files.trouble(e));
         }
-        Lease lease = new Lease(draft.key, draft.owner);
-        lease.isKept = draft.isKept;
+        Lease lease = new Lease(draft.key(), draft.owner());
+        lease.isKept = draft.isKept();
         lease.usedAt = now();
         lease.checkAt = Long.MAX_VALUE;
         renew(lease, lifetime);
-        byKey.put(draft.key.text(), lease);
+        byKey.put(draft.key().text(), lease);
         return Optional.of(lease);
     }
 
-    synchronized void discard(Draft draft) {
-        charge(draft.key, draft.owner, draft.isKept, -1);
-        BlobFiles.delete(draft.file);
+    synchronized void discard(DraftValue draft) {
+        charge(draft.key(), draft.owner(), draft.isKept(), -1);
+        BlobFiles.delete(draft.content().file());
     }
 
     /// Makes a spare copy a kept one.

@@ -5,6 +5,9 @@ import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.SharedValueException;
 import dev.hypha.blobs.internal.Reply.Status;
+import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.blobs.internal.transfer.Pieces;
+import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireWriter;
 import java.io.IOException;
@@ -111,7 +114,7 @@ public final class OwnedShares {
         while (workers.active().isEmpty() && leases.now() < until) {
             Thread.sleep(PAUSE);
         }
-        return workers.activeFor(key);
+        return workers.activeFor(key.id());
     }
 
     void renew() throws InterruptedException {

@@ -5,6 +5,8 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.blobs.internal.Reply.Status;
+import dev.hypha.blobs.internal.transfer.Pieces;
+import dev.hypha.blobs.internal.transfer.Workers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

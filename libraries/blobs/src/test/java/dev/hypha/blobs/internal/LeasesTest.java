@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.blobs.internal.transfer.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -43,10 +44,10 @@ class LeasesTest {
         return ValueKey.of(secret, Digest.of(ByteBuffer.wrap(CONTENT)), BYTES, true);
     }
 
-    private Draft written(String secret, boolean isKept) throws Refusal, IOException {
-        Draft draft = leases.begin(key(secret), "owner", isKept);
-        draft.write(0, CONTENT);
-        assertTrue(draft.seal());
+    private DraftValue written(String secret, boolean isKept) throws Refusal, IOException {
+        DraftValue draft = leases.begin(key(secret), "owner", isKept);
+        draft.content().write(0, CONTENT);
+        assertTrue(draft.content().seal());
         return draft;
     }
 
@@ -81,27 +82,27 @@ class LeasesTest {
 
     @Test
     void aCopyThatArrivesAfterTheEndIsNotTaken() throws Exception {
-        Draft late = written("a", true);
+        DraftValue late = written("a", true);
         leases.end(key("a"));
         assertEquals(Optional.empty(), leases.commit(late, Duration.ofHours(1)));
-        assertFalse(Files.exists(late.file));
+        assertFalse(Files.exists(late.content().file()));
         assertEquals(0, leases.usedBytes());
     }
 
     @Test
     void piecesMayArriveInAnyOrderButCannotChangeCheckedBytes() throws Exception {
-        Draft draft = leases.begin(key("a"), "owner", true);
-        draft.write(3000, new byte[2000]);
-        draft.write(0, new byte[3000]);
+        DraftValue draft = leases.begin(key("a"), "owner", true);
+        draft.content().write(3000, new byte[2000]);
+        draft.content().write(0, new byte[3000]);
         for (long offset : new long[] {-1, 0, BYTES, Long.MAX_VALUE}) {
-            draft.write(offset, new byte[] {1});
+            draft.content().write(offset, new byte[] {1});
         }
-        assertTrue(draft.seal());
-        assertEquals(draft.key.digest(), Digest.of(draft.file));
+        assertTrue(draft.content().seal());
+        assertEquals(draft.key().digest(), Digest.of(draft.content().file()));
 
-        Draft half = leases.begin(key("b"), "owner", true);
-        half.write(0, new byte[3000]);
-        assertFalse(half.seal());
+        DraftValue half = leases.begin(key("b"), "owner", true);
+        half.content().write(0, new byte[3000]);
+        assertFalse(half.content().seal());
     }
 
     @Test

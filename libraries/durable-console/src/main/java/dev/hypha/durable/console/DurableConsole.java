@@ -9,6 +9,7 @@ import dev.hypha.durable.CallState;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,38 +32,30 @@ public final class DurableConsole implements ConsolePart.Provider {
         private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
         private final List<Route> routes;
-        private final Thread watcher;
+        private final BackgroundLoop watcher;
+        private boolean hadStore;
         private volatile List<Finding> findings = List.of();
 
         Part(DurableOperator operator, List<Route> routes) {
             this.routes = routes;
-            this.watcher = Thread.ofVirtual().name("console-durable").start(() -> watch(operator));
+            this.watcher = new BackgroundLoop("console-durable", () -> look(operator)).startAfter(PERIOD);
         }
 
-        private void watch(DurableOperator operator) {
-            boolean hadStore = false;
+        private Duration look(DurableOperator operator) throws InterruptedException {
             try {
-                for (Duration pause = PERIOD; ; pause = hadStore ? PERIOD : PERIOD_WITHOUT_STORE) {
-                    Thread.sleep(pause);
-                    try {
-                        findings = findingsOf(operator.counts(), operator.paused());
-                        hadStore = true;
-                    } catch (DurableException e) {
-                        // Workers that are down or deny the request say nothing about a store.
-                        findings = hadStore
-                                        || (e.kind() == DurableException.Kind.UNUSABLE
-                                                && !DurableRoutes.meansNoStore(e))
-                                ? List.of(new Finding(
-                                        Finding.Severity.FAILING,
-                                        "The store of durable calls cannot be used",
-                                        String.valueOf(e.getMessage()),
-                                        "durable"))
-                                : List.of();
-                    }
-                }
-            } catch (InterruptedException e) {
-                // the console closes
+                findings = findingsOf(operator.counts(), operator.paused());
+                hadStore = true;
+            } catch (DurableException e) {
+                // Workers that are down or deny the request say nothing about a store.
+                findings = hadStore || (e.kind() == DurableException.Kind.UNUSABLE && !DurableRoutes.meansNoStore(e))
+                        ? List.of(new Finding(
+                                Finding.Severity.FAILING,
+                                "The store of durable calls cannot be used",
+                                String.valueOf(e.getMessage()),
+                                "durable"))
+                        : List.of();
             }
+            return hadStore ? PERIOD : PERIOD_WITHOUT_STORE;
         }
 
         private static List<Finding> findingsOf(DurableOperator.Counts counts, List<String> paused) {
@@ -110,7 +103,7 @@ public final class DurableConsole implements ConsolePart.Provider {
 
         @Override
         public void close() {
-            watcher.interrupt();
+            watcher.close();
         }
     }
 }

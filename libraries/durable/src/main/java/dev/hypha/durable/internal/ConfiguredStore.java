@@ -4,7 +4,7 @@ import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.store.Database;
 import dev.hypha.durable.internal.store.DurableStore;
-import dev.hypha.spi.internal.TextFiles;
+import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class ConfiguredStore {
         @Nullable String path = settings.get(DurableLibrary.PATH.text());
         if (url != null) {
             Optional<String> username = Optional.ofNullable(settings.get(DurableLibrary.USERNAME.text()));
-            return Optional.of(() -> Database.postgres(url, username, password(settings)));
+            return Optional.of(() -> Database.postgres(url, username, SecretFiles.rereading(() -> password(settings))));
         }
         return path != null && isWorker ? Optional.of(() -> Database.sqlite(Path.of(path))) : Optional.empty();
     }
@@ -45,10 +45,7 @@ final class ConfiguredStore {
         @Nullable String variable = settings.get(DurableLibrary.PASSWORD_VARIABLE.text());
         try {
             if (file != null) {
-                return Optional.of(TextFiles.read(Path.of(file))
-                        .lines()
-                        .findFirst()
-                        .filter(line -> !line.isEmpty())
+                return Optional.of(SecretFiles.password(Path.of(file))
                         .orElseThrow(() -> wrong("the first line of durable.password-file " + file + " is empty")));
             }
         } catch (IOException e) {

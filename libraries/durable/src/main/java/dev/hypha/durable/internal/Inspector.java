@@ -21,6 +21,7 @@ import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.placement.Placer;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.TraceContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -213,14 +214,21 @@ final class Inspector {
                     + "); deploy one that has, or cancel the call";
         }
         return whyUnplaced(row, able)
-                .orElse(
-                        row.place().equals("alone")
-                                ? "two workers have crashed while they ran it, so it waits until one can run it alone"
-                                : "it waits for a free slot"
-                                        + (row.kind().unit().isEmpty()
-                                                ? ""
-                                                : " on a worker that has this function in "
-                                                        + row.kind().unit()));
+                .orElseGet(() -> row.place().equals("alone")
+                        ? "two workers have crashed while they ran it, so it waits until one can run it alone"
+                        : "it waits for a free slot" + needsOf(row)
+                                + (row.kind().unit().isEmpty()
+                                        ? ""
+                                        : " on a worker that has this function in "
+                                                + row.kind().unit()));
+    }
+
+    private static String needsOf(CallRow row) {
+        return row.kind().readPlacement().rules().resources().entrySet().stream()
+                .filter(each -> NeedResources.isNeed(each.getKey()))
+                .sorted(Map.Entry.comparingByKey())
+                .map(each -> " and " + NeedResources.text(each.getKey(), each.getValue()))
+                .collect(Collectors.joining());
     }
 
     private Optional<String> whyUnplaced(CallRow row, Set<String> able) {
@@ -231,7 +239,7 @@ final class Inspector {
             return Optional.of("its placement is damaged");
         }
         List<String> refusals = new ArrayList<>();
-        for (NodeInfo node : desk.rights().node().runtime().nodes()) {
+        for (NodeInfo node : desk.rights().node().nodesWithAmounts()) {
             if (able.contains(node.id().name())) {
                 Placer.refusal(node, rules).ifPresent(why -> refusals.add(node.id() + " " + why));
             }

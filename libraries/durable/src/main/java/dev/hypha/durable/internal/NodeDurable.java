@@ -188,6 +188,7 @@ final class NodeDurable implements Durable {
     @Override
     public <R> Submitted<R> step(String name, Call<R> call, Start start) throws InterruptedException {
         Run parent = run("step");
+        parent.checkNeedsOf(call);
         Steps steps = parent.steps();
         NewCall added = newCall(steps.idOf(name), pinnedLike(parent, call), start, steps.lanes())
                 .onBehalfOf(TaskContext.current().callerIdentities());

@@ -6,9 +6,11 @@ import dev.hypha.graph.Partitioner;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The references, with edges in RocksDB.
+@Tag("large")
 class RocksGraphalyticsTest extends GraphalyticsTest {
     @TempDir
     private Path folder;

@@ -2,6 +2,7 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class DriverLink implements AutoCloseable {
     private final MasterClient client;
     private final InstantSource clock = InstantSource.system();
     private final Thread driver = Thread.currentThread();
-    private final Thread teller;
+    private final BackgroundLoop teller;
     private final List<String> lines = new ArrayList<>();
     private long firstLine;
     private @Nullable Consumer<DriverOrder> orders;
@@ -52,7 +53,7 @@ public final class DriverLink implements AutoCloseable {
         this.plan = plan;
         this.news = news;
         this.client = new MasterClient(task.runtime(), kind);
-        this.teller = Thread.ofVirtual().name("job-reports-" + id.job()).unstarted(this::tell);
+        this.teller = new BackgroundLoop("job-reports-" + id.job(), this::tell);
     }
 
     /// Starts to report.
@@ -86,24 +87,17 @@ public final class DriverLink implements AutoCloseable {
         changed();
     }
 
-    private void tell() {
+    private Duration tell() throws InterruptedException {
+        MasterRequest.Report report = await();
         try {
-            while (true) {
-                MasterRequest.Report report = await();
-                try {
-                    if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted(DriverOrder wanted)) {
-                        forget(report);
-                        take(wanted);
-                    }
-                } catch (JobException e) {
-                    LOG.debug("no master accepts the report of the driver of {}: {}", id.job(), e.getMessage());
-                }
-                Thread.sleep(PAUSE);
+            if (client.ask(report, Duration.ZERO) instanceof MasterAnswer.Noted(DriverOrder wanted)) {
+                forget(report);
+                take(wanted);
             }
-        } catch (InterruptedException | IllegalStateException e) {
-            // The driver has ended, or its runtime.
-            LOG.debug("the driver of {} stops reporting", id.job(), e);
+        } catch (JobException e) {
+            LOG.debug("no master accepts the report of the driver of {}: {}", id.job(), e.getMessage());
         }
+        return PAUSE;
     }
 
     /// The master's last order.
@@ -227,6 +221,6 @@ public final class DriverLink implements AutoCloseable {
 
     @Override
     public void close() {
-        teller.interrupt();
+        teller.close();
     }
 }

@@ -9,6 +9,7 @@ import dev.hypha.Placement;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.Services;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class JobsService implements NodeService {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final DistributedRuntime node;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<BackgroundLoop> loops = new CopyOnWriteArrayList<>();
 
     private JobsService(DistributedRuntime node) {
         this.node = node;
@@ -55,7 +56,7 @@ public final class JobsService implements NodeService {
         StoreSettings store = StoreSettings.configuredOn(node).orElseThrow();
         check(store);
         for (JobKind.Provider each : Services.load(JobKind.Provider.class)) {
-            threads.add(Thread.ofVirtual().name("job-return").start(() -> keepAttending(each.kind(), store)));
+            loops.add(new BackgroundLoop("job-return", new Attendance(each.kind(), store)).start());
         }
     }
 
@@ -76,33 +77,44 @@ public final class JobsService implements NodeService {
     }
 
     /// Does not end with the first invitation: a heartbeat is a call, which ends if its node is fenced.
-    private void keepAttending(JobKind kind, StoreSettings store) {
-        try {
-            awaitOthers();
+    private final class Attendance implements BackgroundLoop.Round {
+        private final JobKind kind;
+        private final StoreSettings store;
+        private final Hosted here;
+        private boolean hasWaited;
+        private String reported = "";
+
+        Attendance(JobKind kind, StoreSettings store) {
+            this.kind = kind;
+            this.store = store;
+            this.here = Hosted.by(node, kind);
+        }
+
+        @Override
+        public Duration run() throws InterruptedException {
+            if (!hasWaited) {
+                awaitOthers();
+                hasWaited = true;
+            }
+            if (here.isAttending() || node.self().state() != NodeInfo.State.ACTIVE) {
+                return PAUSE;
+            }
             NodeId self = node.self().id();
             Call<?> invitation = kind.invite(store).on(Placement.onNode(self)).within(PATIENCE);
-            Hosted here = Hosted.by(node, kind);
-            String reported = "";
-            while (true) {
-                if (!here.isAttending()
-                        && node.self().state() == NodeInfo.State.ACTIVE
-                        && node.explain(invitation).chosen().isPresent()
-                        && node.spawn(invitation).outcome() instanceof Outcome.Failed<?> failed) {
-                    if (!failed.failure().code().equals(reported)) {
-                        reported = failed.failure().code();
-                        LOG.warn(
-                                "HYP-GRAPH-007 node {} cannot take part in {} jobs, and keeps trying: {} {}",
-                                self,
-                                kind.name(),
-                                reported,
-                                failed.failure().message());
-                    }
-                    Thread.sleep(PATIENCE);
+            if (node.explain(invitation).chosen().isPresent()
+                    && node.spawn(invitation).outcome() instanceof Outcome.Failed<?> failed) {
+                if (!failed.failure().code().equals(reported)) {
+                    reported = failed.failure().code();
+                    LOG.warn(
+                            "HYP-GRAPH-007 node {} cannot take part in {} jobs, and keeps trying: {} {}",
+                            self,
+                            kind.name(),
+                            reported,
+                            failed.failure().message());
                 }
-                Thread.sleep(PAUSE);
+                return PATIENCE;
             }
-        } catch (InterruptedException | IllegalStateException e) {
-            LOG.debug("the node ends, or its runtime", e);
+            return PAUSE;
         }
     }
 
@@ -122,6 +134,6 @@ public final class JobsService implements NodeService {
 
     @Override
     public void stop() {
-        threads.forEach(Thread::interrupt);
+        loops.forEach(BackgroundLoop::close);
     }
 }

@@ -8,6 +8,7 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.jobs.internal.JobException.Kind;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -130,15 +131,13 @@ public final class MasterTask {
     }
 
     private void run() throws InterruptedException {
-        Thread rivals = Thread.ofVirtual().name("job-rivals").start(this::watchRivals);
-        try {
+        MasterClient client = new MasterClient(runtime, kind);
+        try (BackgroundLoop _ = new BackgroundLoop("job-rivals", () -> lookForRivals(client)).startAfter(RIVALS)) {
             while (runtime.self().state() == NodeInfo.State.ACTIVE && !isOutdone()) {
                 records.check(); // not by the thread that has the lock: a store may be slow
                 tick().forEach(this::perform);
                 invite();
             }
-        } finally {
-            rivals.interrupt();
         }
     }
 
@@ -174,25 +173,18 @@ public final class MasterTask {
 
     /// Ends this master if another one has priority. Masters that do not share a store cannot see each other's
     /// terms.
-    private void watchRivals() {
-        MasterClient client = new MasterClient(runtime, kind);
+    private Duration lookForRivals(MasterClient client) throws InterruptedException {
         MasterClient.Leader self = new MasterClient.Leader(node, records.term(), settings);
-        try {
-            while (true) {
-                Thread.sleep(RIVALS);
-                MasterClient.Leader first = client.look().leader().orElse(self);
-                if (first.isBefore(self)) {
-                    LOG.warn("the master on {} leads jobs, so the one on {} does not", first.node(), node);
-                    synchronized (this) {
-                        outdone = true;
-                        notifyAll();
-                    }
-                    return;
-                }
+        MasterClient.Leader first = client.look().leader().orElse(self);
+        if (first.isBefore(self)) {
+            LOG.warn("the master on {} leads jobs, so the one on {} does not", first.node(), node);
+            synchronized (this) {
+                outdone = true;
+                notifyAll();
             }
-        } catch (InterruptedException | IllegalStateException e) {
-            LOG.debug("the master on {} ends, or its runtime", node, e);
+            return BackgroundLoop.END;
         }
+        return RIVALS;
     }
 
     private void perform(MasterEffect effect) {

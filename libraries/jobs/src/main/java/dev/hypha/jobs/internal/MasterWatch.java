@@ -1,5 +1,6 @@
 package dev.hypha.jobs.internal;
 
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ public final class MasterWatch<J> implements AutoCloseable {
     private final Map<String, Entry<J>> entries = new ConcurrentHashMap<>();
     private volatile long answeredNanos;
     private volatile String trouble = "";
-    private volatile @Nullable Thread thread;
+    private volatile @Nullable BackgroundLoop loop;
+    private boolean answers;
 
     /// The master of one kind of job.
     public interface Source {
@@ -58,17 +60,11 @@ public final class MasterWatch<J> implements AutoCloseable {
     ///
     /// @param period the time between two questions while a master answers
     public void start(String threadName, Duration period, Source source) {
-        thread = Thread.ofVirtual().name(threadName).start(() -> {
-            try {
-                boolean answers = false;
-                while (true) {
+        loop = new BackgroundLoop(threadName, () -> {
                     answers = poll(source, answers);
-                    Thread.sleep(answers ? period : SEARCH_PERIOD);
-                }
-            } catch (InterruptedException | IllegalStateException e) {
-                // The watch or its runtime is closed.
-            }
-        });
+                    return answers ? period : SEARCH_PERIOD;
+                })
+                .start();
     }
 
     /// Updates the copy once, and returns whether a master has answered.
@@ -137,9 +133,9 @@ public final class MasterWatch<J> implements AutoCloseable {
     /// Stops the thread.
     @Override
     public void close() {
-        @Nullable Thread started = thread;
+        @Nullable BackgroundLoop started = loop;
         if (started != null) {
-            started.interrupt();
+            started.close();
         }
     }
 }

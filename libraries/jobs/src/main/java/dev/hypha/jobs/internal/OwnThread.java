@@ -2,8 +2,10 @@ package dev.hypha.jobs.internal;
 
 import dev.hypha.TaskContext;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.internal.DelegatingCall;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -12,9 +14,8 @@ import org.slf4j.MDC;
 
 /// Runs the work of a call on a platform thread.
 ///
-/// Calls run on virtual threads, and a node runs only as many of these at a time as it has processors. A call that
-/// computes for a long time delays the others, including those that answer for the node. The operating system shares
-/// its processors among all platform threads, whatever they do.
+/// The workers of a job compute for as long as it runs, and must all run at once. The operating system shares its
+/// processors among all platform threads, whatever they do. The node counts the thread towards its processors.
 public final class OwnThread {
     private OwnThread() {}
 
@@ -39,10 +40,13 @@ public final class OwnThread {
                 .unstarted(done);
         thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         thread.start();
+        Runnable endDelegation = DelegatingCall.delegate(task, () -> Optional.of(thread));
         try {
             thread.join();
         } catch (InterruptedException e) {
             Threads.end(List.of(thread));
+        } finally {
+            endDelegation.run();
         }
         try {
             return done.get();

@@ -6,26 +6,17 @@ import dev.hypha.ledger.Member;
 import dev.hypha.ledger.Receipt;
 import dev.hypha.ledger.Roster;
 import dev.hypha.ledger.RosterChain;
-import dev.hypha.ledger.internal.proof.Hashes;
-import dev.hypha.ledger.internal.proof.Keys;
+import dev.hypha.security.internal.Ed25519;
 import dev.hypha.spi.FileTrouble;
-import dev.hypha.spi.internal.TextFiles;
+import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PrivateKey;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The files of one member.
 ///
@@ -62,25 +53,16 @@ public final class MemberFolder {
     /// @param weight the weight that it asks for
     /// @return the folder
     public static MemberFolder create(Path path, String name, String address, long weight) {
-        KeyPair pair = Keys.generate();
-        Member member = new Member(name, address, Keys.text(pair.getPublic()), weight);
+        KeyPair pair = Ed25519.generate();
+        Member member = new Member(name, address, Ed25519.text(pair.getPublic()), weight);
         Path key = path.resolve(KEY);
         if (Files.exists(key)) {
             throw new LedgerException(
                     "HYP-LEDGER-001 " + key + " exists, and a key is never replaced; name another folder");
         }
         try {
-            Files.createDirectories(path);
-            if (key.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createFile(
-                        key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            }
-            String text = Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded());
-            Files.writeString(
-                    key,
-                    "-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.SYNC);
+            AtomicFiles.createFolders(path);
+            Ed25519.write(key, pair.getPrivate());
         } catch (IOException e) {
             throw trouble(key, e);
         }
@@ -179,20 +161,14 @@ public final class MemberFolder {
     PrivateKey key() {
         Path file = path.resolve(KEY);
         try {
-            String text = TextFiles.read(file).replaceAll("-----[A-Z ]+-----|\\s", "");
-            PrivateKey key = KeyFactory.getInstance(Keys.ALGORITHM)
-                    .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(text)));
-            byte[] sample = new byte[Hashes.BYTES];
-            if (Keys.verify(member.publicKey(), sample, Keys.sign(key, sample))) {
-                return key;
-            }
+            return Ed25519.read(file)
+                    .filter(pair -> Ed25519.text(pair.getPublic()).equals(Ed25519.text(member.publicKey())))
+                    .map(KeyPair::getPrivate)
+                    .orElseThrow(() -> new LedgerException("HYP-LEDGER-001 " + file + " is not the private key of "
+                            + memberFile() + "; restore it from your backup"));
         } catch (IOException e) {
             throw trouble(file, e);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            // The same remedy fits, and the cause could quote the key.
         }
-        throw new LedgerException("HYP-LEDGER-001 " + file + " is not the private key of " + memberFile()
-                + "; restore it from your backup");
     }
 
     Path engine() {
@@ -203,13 +179,7 @@ public final class MemberFolder {
     void setStateAside() {
         Path old = path.resolve("engine.old");
         try {
-            if (Files.exists(old)) {
-                try (Stream<Path> files = Files.walk(old)) {
-                    for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(each);
-                    }
-                }
-            }
+            NodeFolder.deleteTree(old);
             Files.move(engine(), old);
         } catch (IOException e) {
             throw trouble(old, e);
@@ -217,15 +187,8 @@ public final class MemberFolder {
     }
 
     private static void write(Path file, String json) {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(
-                    next,
-                    json + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.replace(file, json + "\n", AtomicFiles.USUAL);
         } catch (IOException e) {
             throw trouble(file, e);
         }

@@ -11,8 +11,8 @@ import dev.hypha.ledger.internal.member.LedgerConnection;
 import dev.hypha.ledger.internal.member.LedgerService;
 import dev.hypha.ledger.internal.member.MemberLink;
 import dev.hypha.ledger.internal.member.RunningMember;
-import dev.hypha.ledger.internal.proof.Keys;
 import dev.hypha.ledger.spi.LedgerEngine;
+import dev.hypha.security.internal.Ed25519;
 import dev.hypha.spi.internal.NodeLog;
 import java.security.KeyPair;
 import java.util.List;
@@ -68,8 +68,8 @@ public final class MemoryLedger implements AutoCloseable {
     /// @param member its name
     /// @return the same for the same name
     public Member introduce(String member) {
-        KeyPair pair = keys.computeIfAbsent(member, _ -> Keys.generate());
-        return new Member(member, member + ".invalid:1", Keys.text(pair.getPublic()), 1);
+        KeyPair pair = keys.computeIfAbsent(member, _ -> Ed25519.generate());
+        return new Member(member, member + ".invalid:1", Ed25519.text(pair.getPublic()), 1);
     }
 
     /// The ledger as one organisation sees it.

@@ -2,8 +2,8 @@ package dev.hypha.ledger.host;
 
 import dev.hypha.ledger.Proof;
 import dev.hypha.ledger.Roster;
-import dev.hypha.ledger.internal.proof.Keys;
 import dev.hypha.ledger.spi.LedgerEngine;
+import dev.hypha.security.internal.Ed25519;
 import java.security.PrivateKey;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -153,7 +153,7 @@ final class MemoryNetwork implements AutoCloseable {
                                     running.values().stream()
                                             .filter(each -> signers.contains(each.name))
                                             .map(each ->
-                                                    new Proof.Signed(each.name, Keys.sign(each.key, branch.root())))
+                                                    new Proof.Signed(each.name, Ed25519.sign(each.key, branch.root())))
                                             .toList()));
                 }));
             }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class MemberFolderTest {
     }
 
     @Test
+    @Tag("process")
     void memberWithoutAnEngineSaysSoAndIsNotRestarted() throws InterruptedException {
         Founding founding = found();
         MemberFolder a = MemberFolder.open(root.resolve("a"));

@@ -9,6 +9,7 @@ import dev.hypha.coordination.CoordinationException;
 import dev.hypha.rollout.PlanSummary;
 import dev.hypha.rollout.RolloutState;
 import dev.hypha.rollout.Rollouts;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,30 +30,24 @@ public final class RolloutConsole implements ConsolePart.Provider {
         private static final Duration PERIOD = Duration.ofSeconds(2);
 
         private final List<Route> routes;
-        private final Thread watcher;
+        private final BackgroundLoop watcher;
         private volatile List<Finding> findings = List.of();
 
         Part(Rollouts rollouts, List<Route> routes) {
             this.routes = routes;
-            this.watcher = Thread.ofVirtual().name("console-plans").start(() -> watch(rollouts));
+            this.watcher = new BackgroundLoop("console-plans", () -> look(rollouts)).start();
         }
 
-        private void watch(Rollouts rollouts) {
+        private Duration look(Rollouts rollouts) throws InterruptedException {
+            long begun = System.nanoTime();
             try {
-                while (true) {
-                    long begun = System.nanoTime();
-                    try {
-                        findings = rollouts.list().stream()
-                                .flatMap(plan -> finding(plan).stream())
-                                .toList();
-                    } catch (CoordinationException e) {
-                        findings = List.of(); // coordination has its own findings
-                    }
-                    Thread.sleep(PERIOD.plusNanos(5 * (System.nanoTime() - begun))); // many tasks take long to read
-                }
-            } catch (InterruptedException e) {
-                // the console closes
+                findings = rollouts.list().stream()
+                        .flatMap(plan -> finding(plan).stream())
+                        .toList();
+            } catch (CoordinationException e) {
+                findings = List.of(); // coordination has its own findings
             }
+            return PERIOD.plusNanos(5 * (System.nanoTime() - begun)); // many tasks take long to read
         }
 
         private static Optional<Finding> finding(PlanSummary plan) {
@@ -83,7 +78,7 @@ public final class RolloutConsole implements ConsolePart.Provider {
 
         @Override
         public void close() {
-            watcher.interrupt();
+            watcher.close();
         }
     }
 }

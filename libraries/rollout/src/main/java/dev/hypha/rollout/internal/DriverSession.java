@@ -8,6 +8,7 @@ import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.coordination.Versioned;
 import dev.hypha.rollout.RolloutState;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,9 +98,10 @@ final class DriverSession {
         Thread heartbeatThread =
                 Thread.ofPlatform().daemon().name("hypha-rollout-heartbeat").start(heartbeat);
         context.metrics().setHeartbeat(Optional.of(heartbeat));
-        threads.execute(cleaner);
-        try (Subscription _ =
-                context.planStore().states.watch(PlanStore.STATE, 0, change -> inbox.add(() -> changed(change)))) {
+        try (BackgroundLoop _ = cleaner.start();
+                Subscription _ = context.planStore()
+                        .states
+                        .watch(PlanStore.STATE, 0, change -> inbox.add(() -> changed(change)))) {
             while (!isEnding()) {
                 List<Runnable> changes = new ArrayList<>();
                 Optional.ofNullable(inbox.poll(1, TimeUnit.SECONDS)).ifPresent(changes::add);

@@ -2,6 +2,7 @@ package dev.hypha.rollout.internal;
 
 import dev.hypha.rollout.spi.ConfigurationStore;
 import dev.hypha.rollout.spi.StepContext;
+import dev.hypha.spi.internal.AtomicFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -68,10 +69,11 @@ record FileConfiguration(AllowList allowed) implements ConfigurationStore {
             } else if (inPlace) {
                 overwrite(staged, content.orElseThrow());
             } else if (content.isPresent()) {
-                Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(staged, file);
             } else if (Files.exists(file)) {
-                Files.move(file, staged, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(file, staged);
             }
+            AtomicFiles.flushFolderOrWarn(parent);
             return true;
         } finally {
             discard(folder);

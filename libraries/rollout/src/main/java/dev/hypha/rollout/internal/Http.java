@@ -1,15 +1,13 @@
 package dev.hypha.rollout.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.hypha.spi.internal.TextFiles;
+import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.SecretFiles;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,10 +22,7 @@ final class Http implements AutoCloseable {
     private synchronized HttpClient client() {
         if (client == null) {
             // Nothing in a response's handling blocks, and a switch of threads would cost more than the request.
-            client = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .executor(Runnable::run)
-                    .build();
+            client = HttpClients.builder(TIMEOUT).executor(Runnable::run).build();
         }
         return client;
     }
@@ -68,10 +63,9 @@ final class Http implements AutoCloseable {
     static HttpRequest.Builder request(URI address, Optional<Path> token) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(address);
         if (token.isPresent()) {
-            String secret = new String(TextFiles.utf8(Files.readAllBytes(token.get())), UTF_8).strip();
-            if (!secret.matches("\\p{Graph}+")) { // the JDK's own message would show it
-                throw new IOException("the token-file " + token.get() + " must contain one token and nothing else");
-            }
+            String secret = SecretFiles.token(token.get())
+                    .orElseThrow(
+                            () -> new IOException("the token-file " + token.get() + " is empty; put the token there"));
             request.header("Authorization", "Bearer " + secret);
         }
         return request;

@@ -6,6 +6,7 @@ import dev.hypha.coordination.Versioned;
 import dev.hypha.coordination.Write;
 import dev.hypha.rollout.RolloutEvent;
 import dev.hypha.rollout.RolloutState;
+import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,14 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /// Keeps the space of rollouts from filling up. It deletes the oldest events, the remains of forgotten plans, and
 /// plans that ended long ago.
-public final class PlanCleaner implements Runnable {
+public final class PlanCleaner {
     private static final Logger LOG = DriverContext.LOG;
+    private static final Duration PERIOD = Duration.ofMinutes(10);
     private static final long EVENT_BYTES_MAX = 12 << 20;
     private static final int EVENT_BYTES = 250;
     private static final int CHANGES_BETWEEN_SWEEPS = 5000;
@@ -34,7 +34,7 @@ public final class PlanCleaner implements Runnable {
 
     private final PlanStore planStore;
     private final TaskCheckpoints store;
-    private final Semaphore wanted = new Semaphore(0);
+    private final BackgroundLoop loop = new BackgroundLoop("hypha-rollout-cleaner", this::clean);
     private final Map<String, Instant> firstSeen = new HashMap<>();
     private int changes;
 
@@ -44,7 +44,7 @@ public final class PlanCleaner implements Runnable {
     }
 
     void wake() {
-        wanted.release();
+        loop.wake();
     }
 
     /// Only called by the session's thread.
@@ -54,22 +54,18 @@ public final class PlanCleaner implements Runnable {
         }
     }
 
-    @Override
-    public void run() {
+    BackgroundLoop start() {
+        return loop.startAfter(PERIOD);
+    }
+
+    private Duration clean() throws InterruptedException {
+        Thread.sleep(Duration.ofSeconds(1)); // tasks that wait for a new driver come first
         try {
-            while (true) {
-                boolean unusedWoken = wanted.tryAcquire(10, TimeUnit.MINUTES);
-                Thread.sleep(Duration.ofSeconds(1)); // tasks that wait for a new driver come first
-                wanted.drainPermits();
-                try {
-                    sweep(Instant.now(), EVENT_BYTES_MAX);
-                } catch (CoordinationException | CheckpointException e) {
-                    LOG.warn("old plans and events are deleted later: {}", e.getMessage());
-                }
-            }
-        } catch (InterruptedException e) {
-            // the session has ended
+            sweep(Instant.now(), EVENT_BYTES_MAX);
+        } catch (CoordinationException | CheckpointException e) {
+            LOG.warn("old plans and events are deleted later: {}", e.getMessage());
         }
+        return PERIOD;
     }
 
     public void sweep(Instant now, long eventBytesMax) throws InterruptedException {

@@ -135,7 +135,8 @@ public final class PlanReader {
                 root.value("max-retries").map(_ -> root.number("max-retries", 0, 1000, 0)),
                 gates(root, tenants),
                 numerals,
-                List.of());
+                List.of(),
+                root.value("lists-in-brackets").map(_ -> root.flag("lists-in-brackets", false)));
         PlanRecord ruled = typed.with(rules);
         for (TaskRecord.Assignment each : tenants) {
             tasks.add(new TaskRecord.Assignment(
@@ -259,6 +260,7 @@ public final class PlanReader {
                 }
             }
         }
+        resolved.reviewLists(review);
         resolved.settings().reviewUnused(plan.settings(), tenant.settings(), review);
         if (locks.size() > LOCKS_MAX
                 || locks.stream()

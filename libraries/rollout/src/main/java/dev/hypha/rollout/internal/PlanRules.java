@@ -18,18 +18,20 @@ import java.util.TreeMap;
 /// @param maxRetries for each task
 /// @param gates by the wave that they precede
 /// @param numerals texts among the plan's values that were written as numbers, such as `1e-3`
+/// @param listsInBrackets the option `lists-in-brackets`, if the plan has it
 public record PlanRules(
         int format,
         Optional<Integer> maxFailures,
         Optional<Integer> maxRetries,
         Map<Integer, Gate> gates,
         Set<String> numerals,
-        List<String> warnings) {
+        List<String> warnings,
+        Optional<Boolean> listsInBrackets) {
     static final int FORMAT = 1;
     static final String SETTING = "$rules";
 
     private static final PlanRules NONE =
-            new PlanRules(0, Optional.empty(), Optional.empty(), Map.of(), Set.of(), List.of());
+            new PlanRules(0, Optional.empty(), Optional.empty(), Map.of(), Set.of(), List.of(), Optional.of(true));
 
     /// What a wave waits for besides the lower ones.
     ///
@@ -47,7 +49,7 @@ public record PlanRules(
     }
 
     PlanRules warningOf(List<String> found) {
-        return new PlanRules(format, maxFailures, maxRetries, gates, numerals, found);
+        return new PlanRules(format, maxFailures, maxRetries, gates, numerals, found, listsInBrackets);
     }
 
     /// A sentence for each limit and gate.

@@ -41,8 +41,8 @@ final class Settings {
                         name.strip(), spellings.lastEntry().getValue()));
     }
 
-    /// Reports a tenant's settings that were not read. One may be a note for people, so it is a mistake only if it is
-    /// one letter away from a setting that was read and that the tenant would then silently lack.
+    /// Warns of a tenant's settings that were not read; one may be a note for people. It suggests a setting that is one
+    /// letter away, was read, and that the tenant would silently lack.
     void reviewUnused(Map<String, ?> ofPlan, Map<String, ?> ofTenant, Review review) {
         for (String name : ofTenant.keySet()) {
             String bare = Options.bare(name);
@@ -54,10 +54,8 @@ final class Settings {
                     .filter(each -> isTypingError(bare, each))
                     .findFirst();
             String unused = "nothing uses the tenant's setting '" + Texts.cut(name, NAME_LENGTH_MAX) + "'";
-            meant.ifPresentOrElse(
-                    each -> review.refuse(unused + "; did you mean '" + each + "'? If not, remove it, or also list it"
-                            + " in the plan's settings"),
-                    () -> review.warn(unused + "; check its name"));
+            review.warn(
+                    unused + meant.map(each -> "; did you mean '" + each + "'?").orElse("; check its name"));
         }
     }
 

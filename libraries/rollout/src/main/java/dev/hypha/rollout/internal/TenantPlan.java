@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -35,7 +36,10 @@ final class TenantPlan {
     private final List<Stage> stages;
     private final Consumer<String> problems;
     private final Settings settings = new Settings();
-    private final Set<String> numerals;
+    private final PlanRules rules;
+
+    /// Where a list was joined with commas.
+    private final Set<String> joinedLists = new TreeSet<>();
 
     /// The settings `health.*`, by their keys as typed.
     private final Map<String, Object> health = new TreeMap<>(Comparator.comparing(Options::bare));
@@ -54,7 +58,7 @@ final class TenantPlan {
         this.registry = registry;
         this.stages = plan.stages();
         this.problems = problems;
-        this.numerals = PlanRules.of(plan).numerals();
+        this.rules = PlanRules.of(plan);
         for (Map<String, ?> source : List.<Map<String, ?>>of(
                 plan.settings(), tenant.settings(), Map.of("tenant", tenant.tenant(), "plan", plan.id()))) {
             settings.override(source);
@@ -167,7 +171,9 @@ final class TenantPlan {
         } else if (value instanceof List<?> list) {
             return list.stream().map(each -> resolve(path, each, depth)).toList();
         } else if (!value.toString().contains("${")) {
-            return inEdit && value instanceof String text && numerals.contains(text) ? new Literal(text) : value;
+            return inEdit && value instanceof String text && rules.numerals().contains(text)
+                    ? new Literal(text)
+                    : value;
         }
         Matcher reference = REFERENCE.matcher(value.toString());
         if (reference.matches() && reference.group(1).isEmpty()) {
@@ -181,19 +187,32 @@ final class TenantPlan {
 
     /// A list is joined with commas, unless it is a whole value in a document that writes lists in brackets.
     private String inText(String path, String text, MatchResult reference, Object value) {
+        if (rules.listsInBrackets().orElse(false) || isWholeValue(path, text, reference)) {
+            return value.toString();
+        } else if (value instanceof List && rules.listsInBrackets().isEmpty()) {
+            joinedLists.add(path + " gets the list " + reference.group());
+        }
+        return Texts.joined(value);
+    }
+
+    /// Warns of the lists in the texts that were resolved, if the plan does not say how they are written.
+    void reviewLists(Review review) {
+        joinedLists.forEach(
+                place -> review.warn(place + " as a,b; set 'lists-in-brackets' to yes for [a, b], or to no"));
+    }
+
+    private boolean isWholeValue(String path, String text, MatchResult reference) {
         return inEdit
-                        && hasBrackets
-                        && Options.bare(path).endsWith(".content")
-                        && BEFORE_VALUE
-                                .matcher(text)
-                                .region(Math.max(0, reference.start() - 3), reference.start())
-                                .matches()
-                        && AFTER_VALUE
-                                .matcher(text)
-                                .region(reference.end(), text.length())
-                                .lookingAt()
-                ? value.toString()
-                : Texts.joined(value);
+                && hasBrackets
+                && Options.bare(path).endsWith(".content")
+                && BEFORE_VALUE
+                        .matcher(text)
+                        .region(Math.max(0, reference.start() - 3), reference.start())
+                        .matches()
+                && AFTER_VALUE
+                        .matcher(text)
+                        .region(reference.end(), text.length())
+                        .lookingAt();
     }
 
     private Object setting(String path, String name, int depth) {

@@ -16,6 +16,14 @@ import org.junit.jupiter.api.Test;
 class StoredFormatsTest {
 
     @Test
+    void aPlanOfTheSecondReleaseKeepsTheBracketsOfItsLists() {
+        PlanRecord withoutRules =
+                new PlanRecord("p-1", "p", Instant.EPOCH, "p-1", 1, List.of(), Map.of(), List.of(), 0);
+
+        assertEquals(Optional.of(true), PlanRules.of(withoutRules).listsInBrackets());
+    }
+
+    @Test
     void rulesAreRead() {
         assertEquals(
                 new PlanRules(
@@ -24,7 +32,8 @@ class StoredFormatsTest {
                         Optional.empty(),
                         Map.of(3, new PlanRules.Gate(Duration.ofMinutes(10), true)),
                         Set.of("1e-3"),
-                        List.of("a doubt")),
+                        List.of("a doubt"),
+                        Optional.empty()),
                 Texts.read("""
                         {"format": 1, "maxFailures": 2, "maxRetries": null, "numerals": ["1e-3"],
                          "gates": {"3": {"delay": "PT10M", "approval": true}}, "warnings": ["a doubt"]}

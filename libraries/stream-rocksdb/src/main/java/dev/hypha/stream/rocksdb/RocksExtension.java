@@ -1,6 +1,6 @@
 package dev.hypha.stream.rocksdb;
 
-import dev.hypha.jobs.internal.LocalDisk;
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.spi.StateStore;
 import dev.hypha.stream.spi.StreamExtension;

@@ -1,6 +1,7 @@
 package dev.hypha.stream.rocksdb;
 
-import dev.hypha.jobs.internal.LocalDisk;
+import dev.hypha.spi.internal.LocalDisk;
+import dev.hypha.spi.internal.NodeFolder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,18 +42,10 @@ final class StateFolder implements Closeable {
         if (!other.getFileName().toString().startsWith(OWN)) {
             try (FileChannel probe = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
                 if (probe.size() > 0 && probe.tryLock() != null) {
-                    delete(other);
+                    NodeFolder.deleteTree(other);
                 }
             } catch (IOException | UncheckedIOException e) {
                 LOG.debug("{} is left alone", other, e);
-            }
-        }
-    }
-
-    private static void delete(Path path) throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.toList().reversed()) {
-                Files.deleteIfExists(file);
             }
         }
     }
@@ -62,7 +54,7 @@ final class StateFolder implements Closeable {
     public void close() {
         try {
             lock.close();
-            delete(path);
+            NodeFolder.deleteTree(path);
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("the state in {} cannot be deleted: {}", path, e.toString());
         }

@@ -13,6 +13,7 @@ import dev.hypha.stream.connect.Generator;
 import dev.hypha.stream.internal.simulation.MemorySink;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -29,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// One window whose keys alone are larger than the heap. A worker is lost while it closes.
 @Timeout(900)
-@EnabledIfSystemProperty(named = "hypha.trial", matches = "true")
+@EnabledIfSystemProperty(named = Trial.PROPERTY, matches = "true", disabledReason = "only ./hypha trial runs it")
 @Tag("trial")
+@Tag("process")
 class LargeWindowTrialTest {
     private static final long KEYS = 10_000_000;
 

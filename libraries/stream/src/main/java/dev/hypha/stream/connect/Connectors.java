@@ -71,6 +71,9 @@ public final class Connectors implements StreamExtension {
         if (options.value("subfolders").isPresent()) {
             source = source.subfolders(options.flag("subfolders", false));
         }
+        if (options.value("read-copies").isPresent()) {
+            source = source.readCopies(options.flag("read-copies", false));
+        }
         return options.flag("follow", true) ? source : source.once();
     }
 

@@ -5,6 +5,7 @@ import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.files.FileFormat;
 import dev.hypha.stream.internal.files.FileSettings;
 import dev.hypha.stream.internal.files.FolderReader;
+import dev.hypha.stream.internal.files.Marks;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
@@ -51,6 +52,12 @@ public final class FileSource<T> implements Source<T> {
         return new FileSource<>(settings.withSubfolders(all), formats);
     }
 
+    /// Sets whether a file such as `a (1).csv` or `a.csv.bak` has events of its own although it repeats `a.csv`. By
+    /// default the lines that both have are read once.
+    public FileSource<T> readCopies(boolean reads) {
+        return new FileSource<>(settings.withCopies(reads), formats);
+    }
+
     /// Reads a file again from its top when it was edited.
     @Override
     public FileSource<T> asTable() {
@@ -74,7 +81,7 @@ public final class FileSource<T> implements Source<T> {
 
     @Override
     public String kind() {
-        return "files";
+        return Marks.SOURCE_KIND;
     }
 
     @Override
@@ -101,6 +108,7 @@ public final class FileSource<T> implements Source<T> {
     }
 
     Source.Reader<T> open(Source.Context<T> context, LongSupplier millis, Consumer<String> log) throws IOException {
-        return new FolderReader<>(settings, formats.of(context.type(), settings), context, millis, log);
+        return new FolderReader<>(
+                settings.with(context.type().defaults()), formats.of(context.type(), settings), context, millis, log);
     }
 }

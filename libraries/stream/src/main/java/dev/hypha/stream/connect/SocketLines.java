@@ -1,5 +1,6 @@
 package dev.hypha.stream.connect;
 
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.stream.Broken;
 import dev.hypha.stream.internal.files.LineDecoder;
 import dev.hypha.stream.internal.files.Lines;
@@ -9,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -23,7 +25,8 @@ final class SocketLines<T> implements Source.Partition<T> {
 
     private final SocketPeer peer;
     private final LineDecoder<T> decoder;
-    private final Thread receiver;
+    private final BackgroundLoop receiver;
+    private long pause = PAUSE_MIN;
 
     /// An empty chunk is the end of a connection.
     private final BlockingQueue<byte[]> chunks = new ArrayBlockingQueue<>(CHUNKS_MAX);
@@ -39,32 +42,27 @@ final class SocketLines<T> implements Source.Partition<T> {
     SocketLines(SocketPeer peer, LineDecoder<T> decoder) {
         this.peer = peer;
         this.decoder = decoder;
-        receiver = Thread.ofVirtual().name("hypha-stream-socket").start(this::receive);
+        receiver = new BackgroundLoop("hypha-stream-socket", this::receive).start();
     }
 
-    private void receive() {
+    private Duration receive() throws InterruptedException {
         ByteBuffer buffer = ByteBuffer.allocate(CHUNK);
-        long pause = PAUSE_MIN;
-        try {
-            while (true) {
-                try (SocketChannel channel = peer.connect()) {
-                    hasConnected = true;
-                    trouble = "";
-                    while (channel.read(buffer.clear()) > 0) {
-                        chunks.put(Arrays.copyOf(buffer.array(), buffer.position()));
-                        pause = PAUSE_MIN;
-                    }
-                    trouble = "the server has closed the connection";
-                } catch (IOException e) {
-                    trouble = String.valueOf(e.getMessage());
-                }
-                chunks.put(new byte[0]);
-                Thread.sleep(pause);
-                pause = Math.min(PAUSE_MAX, 2 * pause);
+        try (SocketChannel channel = peer.connect()) {
+            hasConnected = true;
+            trouble = "";
+            while (channel.read(buffer.clear()) > 0) {
+                chunks.put(Arrays.copyOf(buffer.array(), buffer.position()));
+                pause = PAUSE_MIN;
             }
-        } catch (InterruptedException e) {
-            chunks.clear();
+            trouble = "the server has closed the connection";
+        } catch (IOException e) {
+            trouble = String.valueOf(e.getMessage());
+        } finally {
+            chunks.put(new byte[0]); // also after an unexpected failure, or half a line would join the next one
         }
+        Duration next = Duration.ofMillis(pause);
+        pause = Math.min(PAUSE_MAX, 2 * pause);
+        return next;
     }
 
     @Override
@@ -147,6 +145,7 @@ final class SocketLines<T> implements Source.Partition<T> {
     }
 
     void close() {
-        receiver.interrupt();
+        receiver.close();
+        chunks.clear();
     }
 }

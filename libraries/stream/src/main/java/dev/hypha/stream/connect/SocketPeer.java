@@ -1,8 +1,8 @@
 package dev.hypha.stream.connect;
 
+import dev.hypha.spi.internal.Loopback;
 import dev.hypha.text.RowFields;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
@@ -34,18 +34,9 @@ record SocketPeer(String host, int port, boolean isInsecure) {
 
     /// Looks up no name, because a worker might get another answer.
     void check() {
-        if (!isInsecure && !isLoopback()) {
+        if (!isInsecure && !Loopback.isHost(host)) {
             throw new IllegalArgumentException("a socket is plaintext, and " + host
                     + " is not a loopback address; allow that with 'insecure: yes', or use a tunnel");
-        }
-    }
-
-    private boolean isLoopback() {
-        try {
-            return host.equalsIgnoreCase("localhost")
-                    || InetAddress.ofLiteral(host).isLoopbackAddress();
-        } catch (IllegalArgumentException e) {
-            return false;
         }
     }
 

@@ -1,13 +1,14 @@
 package dev.hypha.stream.connect;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.Bags.assertSameBag;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hypha.stream.spi.Source;
+import dev.hypha.testkit.internal.Trial;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -110,7 +111,7 @@ class ChangingFilesTest {
         readers.drain();
         write("today", lines(0, 500));
         pass(Duration.ofDays(2));
-        assertContains("is a shorter version", readers.warnings);
+        assertHas(readers.warnings, "is a shorter version");
         assertFalse(readers.supplies.containsValue(Source.Supply.UNAVAILABLE));
         write("today", lines(0, 1100));
         assertEachOnce(1100);
@@ -137,7 +138,7 @@ class ChangingFilesTest {
         Files.writeString(file, Files.readString(file).replace(lines(100, 101).getFirst() + "\n", replacement));
         append("a", lines(1000, 1010));
         assertEachOnce(1010);
-        assertContains("was edited above", readers.warnings);
+        assertHas(readers.warnings, "was edited above");
     }
 
     @Test
@@ -150,7 +151,7 @@ class ChangingFilesTest {
         readers.drain();
         Files.writeString(file, Files.readString(file).replace(lines(5, 6).getFirst() + "\n", ""));
         assertEachOnce(1010);
-        assertContains("was edited above", readers.warnings);
+        assertHas(readers.warnings, "was edited above");
     }
 
     @Test
@@ -163,7 +164,7 @@ class ChangingFilesTest {
         append("a", lines(1000, 1001));
         assertSameBag(lines(0, 1001), readers.drain().events, "");
         assertEquals(1, readers.broken.size());
-        assertContains("cannot know which lines are new", readers.reasons());
+        assertHas(readers.reasons(), "cannot know which lines are new");
     }
 
     @ParameterizedTest
@@ -175,7 +176,7 @@ class ChangingFilesTest {
         Files.delete(append("a.csv", List.of()));
         pass(Duration.ofHours(1));
         assertEachOnce(1000);
-        assertContains("is a copy of", readers.warnings);
+        assertHas(readers.warnings, "is a copy of");
     }
 
     @Test
@@ -197,7 +198,7 @@ class ChangingFilesTest {
                 Files.write(away, lines(15, 20), StandardOpenOption.APPEND), "half", StandardOpenOption.APPEND);
         pass(Duration.ofSeconds(30));
         assertEachOnce(30);
-        assertContains("its last line had no line end", readers.warnings);
+        assertHas(readers.warnings, "its last line had no line end");
     }
 
     @Test
@@ -207,7 +208,7 @@ class ChangingFilesTest {
         Files.delete(monday);
         write("tuesday", lines(0, 2));
         assertEquals(3, readers.drain().events.size());
-        assertContains("begins with the lines of a file that has just gone", readers.warnings);
+        assertHas(readers.warnings, "begins with the lines of a file that has just gone");
     }
 
     @Test
@@ -298,7 +299,7 @@ class ChangingFilesTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, FilesTrialTest.FULL ? 1000 : Integer.getInteger("hypha.test.seeds", 20));
+        return IntStream.range(0, Trial.FULL ? 1000 : Integer.getInteger("hypha.test.seeds", 20));
     }
 
     /// A restore goes back to the last checkpoint, and takes back the events since, as a kill does.

@@ -90,14 +90,37 @@ class CsvTest {
             delimiter = '|',
             value = {
                 "a;1,5;3|a;1.250;3|the field 'price' may be a fraction or have separators of thousands",
-                "a;1;3|a;1;1.000|the field 'count' may have a separator of thousands",
-                "a;1;|Smith;1;2;|it has 4 cells for 3 columns"
+                "a;1;3|a;1;1.000|the field 'count' may have a separator of thousands"
             })
     void theRowsAboveShowThatARowIsAmbiguous(String above, String row, String reason) throws IOException {
         String text = "shopName;price;count\n" + above + "\n" + row + "\n";
         Readers<Sale> readers = read(text.replace(';', '\t'), TextFormat.OPEN);
         assertEquals(1, readers.events.size());
         assertTrue(readers.reasons().getFirst().startsWith(reason), readers.reasons()::toString);
+    }
+
+    @Test
+    void eachRowThatMayBeShiftedIsReadAndNamed() throws IOException {
+        Readers<Sale> readers = read("shopName,price,count\na,1,\nb,1,2,\nc,1,2\nd,1,2,\n", TextFormat.OPEN);
+
+        assertEquals(4, readers.events.size());
+        assertEquals(
+                List.of("line 3", "line 5"),
+                readers.warnings.stream()
+                        .map(each -> each.replaceFirst(" of .* ends with more separators.*", ""))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"2,Smith, John,|1", "2, Smith, John,|2", "2,\"Smith, John\",a,|2"})
+    void aRowThatACommaInATextHasShiftedIsBroken(String row, int events) throws IOException {
+        Readers<Sale> readers = read("price,shopName,unused\n1,a,\n" + row + "\n", TextFormat.OPEN);
+
+        assertEquals(
+                List.of(events, 2 - events),
+                List.of(readers.events.size(), readers.reasons().size()));
     }
 
     @Test

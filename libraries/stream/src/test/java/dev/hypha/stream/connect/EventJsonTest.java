@@ -1,6 +1,6 @@
 package dev.hypha.stream.connect;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -180,12 +180,12 @@ class EventJsonTest {
         List<String> problems = new ArrayList<>();
         EventFormat format = EventFormat.of(new Options(
                 "", Map.of("time-unit", "days", "time-zone", "Berlin", "fields", Map.of("when", "t")), problems::add));
-        assertContains("time-unit must be seconds", problems);
-        assertContains("time-zone must be a zone", problems);
-        assertContains(
-                "View has no field 'when', only [page, user, at]",
-                assertThrows(IllegalArgumentException.class, () -> read(View.class, format, "{}")));
-        assertContains("was 'dd.bb'", assertThrows(IllegalArgumentException.class, () -> format.timePattern("dd.bb")));
+        assertHas(problems, "time-unit must be seconds");
+        assertHas(problems, "time-zone must be a zone");
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> read(View.class, format, "{}")),
+                "View has no field 'when', only [page, user, at]");
+        assertHas(assertThrows(IllegalArgumentException.class, () -> format.timePattern("dd.bb")), "was 'dd.bb'");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.hypha.stream.Broken;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.View;
 import dev.hypha.stream.spi.Source;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -137,7 +138,7 @@ class FileSourceTest {
     @Timeout(900) // for the 500 seeds of the trial
     void anyMixOfWritesRotationsAndRestoresGivesEachLineOnce() throws IOException {
         // With seed 78, a replaced file gets the inode of another one that begins alike.
-        for (int seed : FilesTrialTest.FULL ? IntStream.range(0, 500).toArray() : new int[] {0, 1, 2, 3, 8, 78}) {
+        for (int seed : Trial.FULL ? IntStream.range(0, 500).toArray() : new int[] {0, 1, 2, 3, 8, 78}) {
             Random random = new Random(seed);
             Path home = Files.createDirectory(folder.resolve("" + seed));
             Readers<String> readers = new Readers<>(TextLines.in(home), String.class, 2);

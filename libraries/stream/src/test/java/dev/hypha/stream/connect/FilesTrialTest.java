@@ -11,6 +11,7 @@ import dev.hypha.stream.Window;
 import dev.hypha.stream.Windows;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 @Tag("trial")
 class FilesTrialTest {
-    static final boolean FULL = Boolean.getBoolean("hypha.trial");
 
     @TempDir
     Path folder;
 
     @Test
     void filesNeedLittleStateAndOldOnesMayStillGrow() throws IOException {
-        int files = FULL ? 100_000 : 2000;
+        int files = Trial.size(2000, 100_000);
         for (int file = 0; file < files; file++) {
             Files.writeString(folder.resolve("f" + file), file + "x".repeat(100) + "\n");
         }
@@ -63,7 +63,7 @@ class FilesTrialTest {
 
     @Test
     void filesAreCountedCompletely() throws Exception {
-        int lines = FULL ? 20_000_000 : 24_000;
+        int lines = Trial.size(24_000, 20_000_000);
         for (int file = 0; file < 12; file++) {
             try (var out = Files.newBufferedWriter(folder.resolve(file + ".jsonl"))) {
                 for (int line = file; line < lines; line += 12) {
@@ -93,7 +93,7 @@ class FilesTrialTest {
 
     @Test
     void filesThatRotateDuringReadsLoseAndRepeatNothing() throws Exception {
-        for (int run = 0; run < (FULL ? 150 : 3); run++) {
+        for (int run = 0; run < Trial.size(3, 150); run++) {
             Path home = Files.createDirectory(folder.resolve("run" + run));
             Readers<String> readers = new Readers<>(TextLines.in(home), String.class, 2);
             FutureTask<List<String>> writing = new FutureTask<>(() -> writeAndRotate(home));

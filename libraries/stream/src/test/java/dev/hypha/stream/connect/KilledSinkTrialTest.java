@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills processes that write to a file sink: twice in the build, and 50 times with `-Dhypha.trial=true`.
 @Timeout(900)
 @Tag("trial")
+@Tag("process")
 class KilledSinkTrialTest {
     @TempDir
     Path folder;
@@ -57,7 +59,7 @@ class KilledSinkTrialTest {
         Path published = Files.createDirectory(folder.resolve("published"));
         List<String> taken = new ArrayList<>();
         long last = 0;
-        for (int kill = 0; kill < (FilesTrialTest.FULL ? 50 : 2); kill++) {
+        for (int kill = 0; kill < Trial.size(2, 50); kill++) {
             Path appended = folder.resolve("appended" + kill);
             Process writer = JvmCommand.of(getClass(), appended.toString(), published.toString())
                     .builder()

@@ -1,6 +1,6 @@
 package dev.hypha.stream.connect;
 
-import static dev.hypha.stream.Bags.assertContains;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,9 +82,9 @@ class SealedEventsTest {
     @ParameterizedTest
     @ValueSource(strings = {"{'amount':1}", "{'@type':'java.io.File'}", "'CLOSED'"})
     void aValueWithoutAKnownNameIsRefused(String text) {
-        assertContains(
-                "must have the field '@type' with one of [Deposit, Withdrawal, Audit, Account, Card]",
-                assertThrows(IllegalArgumentException.class, () -> read(Move.class, text)));
+        assertHas(
+                assertThrows(IllegalArgumentException.class, () -> read(Move.class, text)),
+                "must have the field '@type' with one of [Deposit, Withdrawal, Audit, Account, Card]");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.hypha.stream.connect;
 
-import static dev.hypha.stream.Bags.assertContains;
 import static dev.hypha.stream.connect.ConnectorsTest.assertFails;
 import static dev.hypha.stream.connect.ConnectorsTest.run;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.checkpoint.MemoryCheckpointStore;
@@ -94,7 +94,7 @@ class WrongTimesTest {
             for (Instant time : List.of(FUTURE, FUTURE.plusSeconds(1), NOON)) {
                 appendAndAwait(job, time);
             }
-            assertContains("--reset-event-time", job.progress().explanation());
+            assertHas(job.progress().explanation(), "--reset-event-time");
             assertEquals(1, job.progress().late());
         }
         counted.set(0);

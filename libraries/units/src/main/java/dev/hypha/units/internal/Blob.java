@@ -1,6 +1,6 @@
 package dev.hypha.units.internal;
 
-import dev.hypha.blobs.internal.Digest;
+import dev.hypha.blobs.internal.transfer.Digest;
 import java.util.regex.Pattern;
 
 /// The identity of a file.

@@ -1,6 +1,6 @@
 package dev.hypha.units.internal;
 
-import dev.hypha.blobs.internal.Digest;
+import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.units.UnitException;
 import java.io.BufferedOutputStream;

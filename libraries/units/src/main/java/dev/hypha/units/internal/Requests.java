@@ -10,7 +10,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.Toleration;
-import dev.hypha.blobs.internal.Pieces;
+import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.units.UnitCopy;

@@ -2,15 +2,11 @@ package dev.hypha.units.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.security.internal.Ed25519;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.units.UnitException;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /// A [UnitState] as it is sent and stored.
 ///
@@ -22,9 +18,8 @@ public record Signed(String state, String key, String signature) {
     private static final String PURPOSE = "hypha unit state\n";
 
     /// Signs the JSON of a state.
-    public static Signed of(String state, String key, UnaryOperator<byte[]> signing) {
-        byte[] signature = signing.apply((PURPOSE + state).getBytes(UTF_8));
-        return new Signed(state, key, Base64.getEncoder().encodeToString(signature));
+    public static Signed of(String state, String key, Function<byte[], String> signing) {
+        return new Signed(state, key, signing.apply((PURPOSE + state).getBytes(UTF_8)));
     }
 
     /// @throws UnitException unless one of the keys has signed it for this cluster
@@ -54,14 +49,8 @@ public record Signed(String state, String key, String signature) {
     }
 
     private boolean isIntact() {
-        try {
-            Signature check = Signature.getInstance("Ed25519");
-            check.initVerify(KeyFactory.getInstance("Ed25519")
-                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
-            check.update((PURPOSE + state).getBytes(UTF_8));
-            return check.verify(Base64.getDecoder().decode(signature));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return false;
-        }
+        return Ed25519.parse(key)
+                .filter(signer -> Ed25519.verify(signer, (PURPOSE + state).getBytes(UTF_8), signature))
+                .isPresent();
     }
 }

@@ -1,15 +1,11 @@
 package dev.hypha.units.internal;
 
 import dev.hypha.NodeId;
-import dev.hypha.blobs.internal.Digest;
-import dev.hypha.blobs.internal.Workers;
+import dev.hypha.blobs.internal.transfer.Draft;
+import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.units.UnitException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +39,7 @@ final class Transfers {
     /// One upload. A sender may have several of one file, as deployments share libraries.
     private record Source(NodeId sender, Blob file, long number) {}
 
-    private record Draft(Path path, Digest content, long begunNanos) {}
+    private record Upload(Draft draft, long begunNanos) {}
 
     private final NodeBridge node;
     private final Workers workers;
@@ -51,7 +47,7 @@ final class Transfers {
     private final UnitFolder folder;
     private final long diskBytes;
     private final Map<Proposal, Long> proposals = new ConcurrentHashMap<>();
-    private final Map<Source, Draft> drafts = new ConcurrentHashMap<>();
+    private final Map<Source, Upload> uploads = new ConcurrentHashMap<>();
     private final Map<Blob, Manifest> manifests = new ConcurrentHashMap<>();
     private final Lock fetching = new ReentrantLock();
 
@@ -149,12 +145,12 @@ final class Transfers {
             if (offset == 0) {
                 begin(source);
             }
-            @Nullable Draft draft = drafts.get(source);
-            if (draft == null) {
+            @Nullable Upload begun = uploads.get(source);
+            if (begun == null) {
                 throw damaged(file);
             }
-            synchronized (draft) {
-                append(source, draft, offset, piece);
+            synchronized (begun.draft) {
+                append(source, begun.draft, offset, piece);
             }
         } catch (IOException e) {
             discard(source);
@@ -170,31 +166,32 @@ final class Transfers {
                     + "; deploy with 'hypha unit deploy'");
         }
         discard(source);
-        drafts.entrySet().stream()
+        uploads.entrySet().stream()
                 .filter(each -> each.getKey().sender.equals(source.sender))
                 .sorted(Comparator.comparingLong(each -> -each.getValue().begunNanos))
                 .skip(UPLOADS_MAX - 1)
                 .forEach(each -> discard(each.getKey()));
         checkRoom(source.file.bytes());
-        drafts.put(source, new Draft(folder.newDraft(), new Digest(), System.nanoTime()));
+        uploads.put(
+                source,
+                new Upload(new Draft(folder.newDraft(), source.file.bytes(), source.file.sha256()), System.nanoTime()));
     }
 
     private void append(Source source, Draft draft, long offset, byte[] piece) throws IOException {
         Blob file = source.file;
-        if (offset != draft.content.bytes() || piece.length > file.bytes() - offset) {
+        if (offset != draft.received() || piece.length > file.bytes() - offset) {
             discard(source);
             throw damaged(file);
         }
-        Files.write(draft.path, piece, StandardOpenOption.APPEND);
-        draft.content.add(ByteBuffer.wrap(piece));
+        draft.write(offset, piece);
         proposals.replaceAll((each, heard) -> each.deployer.equals(source.sender) ? System.nanoTime() : heard);
-        if (draft.content.bytes() == file.bytes()) {
-            if (!draft.content.text().equals(file.sha256())) {
+        if (draft.received() == file.bytes()) {
+            if (!draft.seal()) {
                 discard(source);
                 throw damaged(file);
             }
-            folder.add(file, draft.path);
-            drafts.remove(source);
+            folder.add(file, draft.file());
+            uploads.remove(source);
         }
     }
 
@@ -204,7 +201,7 @@ final class Transfers {
     }
 
     private void discard(Source source) {
-        Optional.ofNullable(drafts.remove(source)).ifPresent(draft -> UnitFolder.delete(draft.path));
+        Optional.ofNullable(uploads.remove(source)).ifPresent(upload -> UnitFolder.delete(upload.draft.file()));
     }
 
     // ---- between workers
@@ -280,8 +277,8 @@ final class Transfers {
                 .entrySet()
                 .removeIf(each -> now - each.getValue() > PATIENCE.toNanos()
                         || (stored.contains(each.getKey().version) && hasAll(each.getKey().version)));
-        drafts.forEach((source, draft) -> {
-            if (now - draft.begunNanos > PATIENCE.toNanos() && !node.peers().containsKey(source.sender)) {
+        uploads.forEach((source, upload) -> {
+            if (now - upload.begunNanos > PATIENCE.toNanos() && !node.peers().containsKey(source.sender)) {
                 discard(source);
             }
         });

@@ -1,7 +1,9 @@
 package dev.hypha.units.internal;
 
-import dev.hypha.blobs.internal.Digest;
+import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.units.UnitException;
 import java.io.IOException;
@@ -10,10 +12,8 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class UnitFolder {
         if (!lock.isOpen()) {
             throw new IOException("the node is closed");
         }
-        return Files.createDirectories(root.resolve(name));
+        return AtomicFiles.createFolders(root.resolve(name));
     }
 
     UnitException trouble(IOException cause) {
@@ -104,7 +104,7 @@ final class UnitFolder {
     /// A state that cannot be written holds nevertheless, as the others have it.
     void writeState(String name, Signed state) {
         try {
-            publish(
+            AtomicFiles.publish(
                     Files.writeString(newDraft(), Json.write(state)),
                     part("states").resolve(name + ".json"));
         } catch (IOException e) {
@@ -156,14 +156,7 @@ final class UnitFolder {
     }
 
     void add(Blob file, Path draft) throws IOException {
-        publish(draft, part("files").resolve(file.sha256()));
-    }
-
-    private static void publish(Path draft, Path target) throws IOException {
-        try (FileChannel content = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            content.force(true);
-        }
-        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.publish(draft, part("files").resolve(file.sha256()));
     }
 
     /// Gives one load its own names for the files. The JDK shares open jars by their names, and closes them for all
@@ -203,9 +196,9 @@ final class UnitFolder {
 
     /// Deletes a file or a folder as far as it can.
     static void delete(Path path) {
-        try (Stream<Path> all = Files.walk(path)) {
-            all.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            NodeFolder.deleteTree(path);
+        } catch (IOException e) {
             // It is gone, or the next start deletes it.
         }
     }

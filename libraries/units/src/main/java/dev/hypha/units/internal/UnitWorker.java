@@ -2,7 +2,7 @@ package dev.hypha.units.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
-import dev.hypha.blobs.internal.Workers;
+import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitPins;

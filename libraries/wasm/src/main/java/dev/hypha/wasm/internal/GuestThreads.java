@@ -2,8 +2,10 @@ package dev.hypha.wasm.internal;
 
 import dev.hypha.TaskContext;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.internal.DelegatingCall;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -60,11 +62,14 @@ public final class GuestThreads implements AutoCloseable {
     <T> T run(Supplier<T> guest, Duration limit) throws InterruptedException, TimeoutException {
         Job<T> job = new Job<>(guest, TaskBinding.CURRENT.isBound() ? TaskBinding.CURRENT.get() : null);
         pool.execute(job);
+        Runnable endDelegation = DelegatingCall.delegate(job.task, job::runner);
         try {
             return job.await(limit.toNanos());
         } catch (InterruptedException | TimeoutException e) {
             job.stop();
             throw e;
+        } finally {
+            endDelegation.run();
         }
     }
 
@@ -112,6 +117,10 @@ public final class GuestThreads implements AutoCloseable {
         /// No interrupt comes after this, and the pool clears the last one.
         private synchronized void end() {
             runner = null;
+        }
+
+        synchronized Optional<Thread> runner() {
+            return Optional.ofNullable(runner);
         }
 
         private synchronized long nanosRun() {

@@ -35,7 +35,8 @@ public interface CallHost {
     /// is fenced or cordoned against them.
     int room(FunctionDescriptor<?, ?> function, Placement placement);
 
-    /// Starts one attempt of a call on this node. It never waits in a queue: without room it ends as `NotStarted`.
+    /// Starts one attempt of a call on this node. Without room it ends as `NotStarted`: at once, or within
+    /// moments if it gets no processor.
     StoredRun.Control start(Call<?> call, StoredRun run);
 
     /// The run whose function this thread executes.

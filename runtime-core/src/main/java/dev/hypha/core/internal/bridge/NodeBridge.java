@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;
@@ -59,6 +60,10 @@ public interface NodeBridge {
 
     /// A snapshot of the connected nodes and clients that can exchange messages.
     Map<NodeId, PeerInfo> peers();
+
+    /// The nodes as placement sees them: with the labels for their processors and memory, which programs do not
+    /// see.
+    List<NodeInfo> nodesWithAmounts();
 
     /// Sends a message to the same service on another node, without waiting. Messages to one node arrive in order,
     /// unless a connection closes.

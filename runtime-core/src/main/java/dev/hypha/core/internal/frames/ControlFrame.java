@@ -9,7 +9,12 @@ import dev.hypha.transport.OutgoingFrame;
 /// @param type a constant of [dev.hypha.transport.FrameType]
 /// @param flags its flags
 /// @param id the call or channel
-public record ControlFrame(byte type, int flags, long id) implements OutgoingFrame {
+/// @param mayWait whether it waits for a [FlushFrame], or any other frame
+public record ControlFrame(byte type, int flags, long id, boolean mayWait) implements OutgoingFrame {
+    public ControlFrame(byte type, int flags, long id) {
+        this(type, flags, id, false);
+    }
+
     @Override
     public void writeTo(FrameWriter out) {
         out.begin(type, flags, id);

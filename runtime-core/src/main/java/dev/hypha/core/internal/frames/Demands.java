@@ -3,6 +3,7 @@ package dev.hypha.core.internal.frames;
 import dev.hypha.Placement;
 import dev.hypha.Taint;
 import dev.hypha.Toleration;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -19,7 +20,8 @@ import java.util.TreeMap;
 /// @param resources the amounts of named resources that the call requires
 /// @param rejecting whether the call is rejected, and not queued, if the resources are taken
 /// @param tolerations the taints that it tolerates
-public record Demands(Map<String, Long> resources, boolean rejecting, List<Toleration> tolerations) {
+/// @param ofTask whether the frame of a call with needs shows that a task has spawned it
+public record Demands(Map<String, Long> resources, boolean rejecting, List<Toleration> tolerations, boolean ofTask) {
     /// No demands, as in most calls.
     public static final Demands NONE = new Demands(Map.of(), false, List.of());
 
@@ -32,6 +34,10 @@ public record Demands(Map<String, Long> resources, boolean rejecting, List<Toler
     public Demands {
         resources = Map.copyOf(resources);
         tolerations = List.copyOf(tolerations);
+    }
+
+    public Demands(Map<String, Long> resources, boolean rejecting, List<Toleration> tolerations) {
+        this(resources, rejecting, tolerations, false);
     }
 
     /// Whether a placement has any demands.
@@ -101,13 +107,20 @@ public record Demands(Map<String, Long> resources, boolean rejecting, List<Toler
         }
     }
 
-    static Demands read(boolean rejecting, WireReader in) {
+    /// @param flags those before the demands
+    static Demands read(int flags, WireReader in) {
         Map<String, Long> resources = readResources(in);
         List<Toleration> tolerations = new ArrayList<>();
         for (int left = count(in); left > 0; left--) {
             tolerations.add(toleration(in));
         }
-        return resources.isEmpty() && tolerations.isEmpty() ? NONE : new Demands(resources, rejecting, tolerations);
+        if (resources.isEmpty() && tolerations.isEmpty()) {
+            return NONE;
+        }
+        // Only a task passes on earlier callers.
+        boolean ofTask =
+                (flags & SpawnFrame.CALLERS) != 0 && resources.keySet().stream().anyMatch(NeedResources::isNeed);
+        return new Demands(resources, (flags & SpawnFrame.REJECTING) != 0, tolerations, ofTask);
     }
 
     private static Toleration toleration(WireReader in) {

@@ -64,7 +64,7 @@ public record SpawnOptions(
             if ((more & ~SpawnFrame.MORE_FLAGS) != 0) {
                 throw new WireException("HYP-WIRE-001 unknown flags of demands: " + more);
             }
-            demands = Demands.read((more & SpawnFrame.REJECTING) != 0, in);
+            demands = Demands.read(more, in);
             callers = (more & SpawnFrame.CALLERS) != 0 ? table.read(in) : callers;
             trace = (more & SpawnFrame.TRACE) != 0 ? Traces.read(in) : null;
             name = (more & SpawnFrame.NAME) != 0 ? readName(in) : null;

@@ -1,12 +1,12 @@
 package dev.hypha.bench.peers.nexmark;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hypha.bench.BenchJvm;
-import dev.hypha.bench.Figures;
-import dev.hypha.bench.Size;
-import dev.hypha.bench.TempFolder;
 import dev.hypha.bench.files.ResultFiles;
 import dev.hypha.bench.peers.FlinkJob;
+import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

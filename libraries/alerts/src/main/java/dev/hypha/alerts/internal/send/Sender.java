@@ -1,10 +1,11 @@
 package dev.hypha.alerts.internal.send;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.hypha.alerts.Alert;
 import dev.hypha.alerts.internal.AlertJson;
+import dev.hypha.security.internal.HttpClients;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.SecretFiles;
 import dev.hypha.transport.Backoff;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -43,13 +41,11 @@ public final class Sender implements AutoCloseable {
     private final Messages messages;
     private final Deliveries deliveries;
     private final Supplier<List<Alert>> alerts;
-    private final HttpClient http = HttpClient.newBuilder()
-            .connectTimeout(TIMEOUT)
-            .version(HttpClient.Version.HTTP_1_1)
-            .build();
+    private final HttpClient http = HttpClients.builder(TIMEOUT).build();
     private final Map<String, Shown> shown = new HashMap<>();
-    private final Semaphore news = new Semaphore(0);
-    private final Thread thread;
+    private final Backoff backoff =
+            new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30), RandomGenerator.getDefault());
+    private final BackgroundLoop loop;
     private volatile boolean isClosed;
     private volatile Optional<String> problem = Optional.empty();
 
@@ -62,12 +58,12 @@ public final class Sender implements AutoCloseable {
         this.messages = messages;
         this.deliveries = deliveries;
         this.alerts = alerts;
-        this.thread = Thread.ofVirtual().name("alerts-sender").start(this::run);
+        this.loop = new BackgroundLoop("alerts-sender", this::send).start();
     }
 
     /// Makes it look at the alerts now, unless it waits after a failure.
     public void wake() {
-        news.release();
+        loop.wake();
     }
 
     /// Why the latest request has failed.
@@ -75,31 +71,23 @@ public final class Sender implements AutoCloseable {
         return problem;
     }
 
-    private void run() {
-        Backoff backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30), RandomGenerator.getDefault());
-        try {
-            while (true) {
-                Optional<String> failure = sendAll()
-                        .map(why -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + why
-                                + "; they are sent again until it does");
-                if (isClosed) {
-                    return; // closing has broken the request
-                }
-                if (!failure.equals(problem)) {
-                    failure.ifPresent(LOG::warn);
-                }
-                problem = failure;
-                if (failure.isPresent()) {
-                    Thread.sleep(backoff.next());
-                } else {
-                    backoff.reset();
-                    boolean unusedNews = news.tryAcquire(LOOK.toMillis(), TimeUnit.MILLISECONDS);
-                    news.drainPermits();
-                }
-            }
-        } catch (InterruptedException e) {
-            // the console closes
+    private Duration send() throws InterruptedException {
+        Optional<String> failure = sendAll()
+                .map(why -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + why
+                        + "; they are sent again until it does");
+        if (isClosed) {
+            return BackgroundLoop.END; // closing has broken the request
         }
+        if (!failure.equals(problem)) {
+            failure.ifPresent(LOG::warn);
+        }
+        problem = failure;
+        if (failure.isPresent()) {
+            Thread.sleep(backoff.next()); // a pause of the loop would end with each new alert
+            return Duration.ZERO;
+        }
+        backoff.reset();
+        return LOOK;
     }
 
     /// An alert that the receiver refuses does not hold up the others.
@@ -166,9 +154,7 @@ public final class Sender implements AutoCloseable {
         if (receiver.tokenFile().isPresent()) {
             request.header(
                     "Authorization",
-                    "Bearer "
-                            + Files.readString(receiver.tokenFile().get(), ISO_8859_1)
-                                    .replaceAll("[^!-~]", ""));
+                    "Bearer " + SecretFiles.token(receiver.tokenFile().get()).orElse(""));
         }
         // The body is not read, so one that never ends holds up nothing.
         HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
@@ -179,7 +165,7 @@ public final class Sender implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        thread.interrupt();
+        loop.close();
         http.shutdownNow();
     }
 }

@@ -14,8 +14,14 @@ public record Rules(Duration period, Map<String, Duration> findings, Set<Metric>
     static final String FAILS = "function-fails";
 
     /// The rules of findings that notify only if a user says so.
-    public static final Set<String> QUIET =
-            Set.of("node-draining", "node-cordoned", "task-long", "versions-differ", "code-differs", "library-unusual");
+    public static final Set<String> QUIET = Set.of(
+            "node-draining",
+            "node-cordoned",
+            "calls-abandoned",
+            "task-long",
+            "versions-differ",
+            "code-differs",
+            "library-unusual");
 
     /// The rules without a file.
     public static final Rules DEFAULT = new Rules(
@@ -24,6 +30,7 @@ public record Rules(Duration period, Map<String, Duration> findings, Set<Metric>
                     Map.entry("node-down", Duration.ofSeconds(40)),
                     Map.entry("node-fenced", Duration.ofSeconds(40)),
                     Map.entry("node-silent", Duration.ofSeconds(90)),
+                    Map.entry("node-stuck", Duration.ofSeconds(20)),
                     Map.entry("node-avoided", Duration.ofMinutes(1)),
                     Map.entry("node-memory", Duration.ofMinutes(5)),
                     Map.entry("certificate-expired", Duration.ZERO),

@@ -1,11 +1,13 @@
 package dev.hypha.durable.internal.data;
 
 import dev.hypha.Call;
+import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.durable.DurableException;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.UnitNames;
 import dev.hypha.spi.ValueCodec;
@@ -97,10 +99,26 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
             Call<R> call = StoredOptions.read(options).applyTo(Call.of(function, read));
             call = kind.unit().isEmpty() ? call : call.in(kind.unit());
             call = kind.priority() == 0 ? call : call.priority(kind.priority());
-            return kind.placement().isEmpty() ? call : call.on(kind.readPlacement());
+            return kind.placement().isEmpty() ? call : placed(call, kind.readPlacement());
         } catch (RuntimeException e) {
             throw Errors.damaged("the options of the call cannot be read (" + reason(e) + ")");
         }
+    }
+
+    /// The stored needs override those of the function, as they did when the call was submitted.
+    private static <R> Call<R> placed(Call<R> bare, Placement stored) {
+        Call<R> call = bare.on(stored);
+        for (var each : stored.rules().resources().entrySet()) {
+            long amount = each.getValue();
+            if (each.getKey().equals(NeedResources.PROCESSORS)) {
+                call = call.processors(Math.toIntExact(amount));
+            } else if (each.getKey().equals(NeedResources.MEMORY)) {
+                call = call.memory(amount);
+            } else if (NeedResources.isLimit(each.getKey())) {
+                call = call.maxPerNode(Math.toIntExact(amount));
+            }
+        }
+        return call;
     }
 
     /// Whether this is the same function with equal arguments. Their bytes may differ, such as by the order of a set

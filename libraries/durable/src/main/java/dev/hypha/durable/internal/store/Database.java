@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /// The connections to one database. Thread safe. Every method throws [DurableException] instead of an `SQLException`.
@@ -44,7 +45,7 @@ public abstract class Database implements AutoCloseable {
     }
 
     /// Opens a pool of connections to PostgreSQL.
-    public static Database postgres(String url, Optional<String> username, Optional<String> password) {
+    public static Database postgres(String url, Optional<String> username, Supplier<Optional<String>> password) {
         return PostgresDatabase.open(url, username, password);
     }
 

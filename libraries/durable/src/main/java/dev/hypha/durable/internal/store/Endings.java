@@ -8,6 +8,7 @@ import dev.hypha.durable.internal.data.StoredFailure;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -174,7 +175,7 @@ final class Endings {
         }
     }
 
-    /// A limited call passes its limit again, so that every start is counted.
+    /// A limited call that has started passes its limit again, so that every start is counted.
     ///
     /// @param pauseMillis empty keeps the call's place in its queue
     private void requeue(LiveRow row, boolean started, List<String> lost, OptionalLong pauseMillis)
@@ -183,6 +184,7 @@ final class Endings {
             fail(row, new Failure.Cancelled(started || row.runs() > 1, false), OptionalLong.empty());
             return;
         }
+        boolean admitted = row.lane().isEmpty() || (!started && uncountStart(row));
         String limited = pauseMillis.isPresent() ? "delayed" : "held";
         sql.update(
                 """
@@ -190,13 +192,38 @@ final class Endings {
                     owner = NULL, waiting = NULL
                 WHERE seq = ?
                 """,
-                row.lane().isPresent() ? limited : lost.size() >= CRASHES_ALONE ? "alone" : "ready",
+                !admitted ? limited : lost.size() >= CRASHES_ALONE ? "alone" : "ready",
                 pauseMillis,
                 started ? row.runs() : row.runs() - 1,
                 lost.size(),
                 String.join(",", lost),
                 row.seq());
         poke(row);
+    }
+
+    /// Takes back the start that the claim of a limited call has counted against its rate. Starts do not name
+    /// their calls, so it takes the first one since the call was admitted: the call's own expires no earlier.
+    ///
+    /// @return false if its own may have expired, so that other calls may have been admitted in its place
+    private boolean uncountStart(LiveRow row) throws SQLException {
+        if (sql.longs("SELECT seq FROM $queue WHERE seq = ? AND period > 0", row.seq()).length == 0) {
+            return true;
+        }
+        long[] first = sql.longs("""
+                SELECT s.expires FROM $queue q JOIN $starts s ON s.lane = q.lane AND s.expires >= q.due + q.period
+                WHERE q.seq = ? AND q.due + q.period > {now} ORDER BY s.expires LIMIT 1
+                """, row.seq());
+        if (first.length == 0) {
+            return false;
+        }
+        // The starts of one claim are equal rows, of which SQL cannot delete just one.
+        int equal = sql.update("DELETE FROM $starts WHERE lane = ? AND expires = ?", row.lane(), first[0]);
+        if (equal > 1) {
+            sql.batch(
+                    "INSERT INTO $starts (lane, expires) VALUES (?, ?)",
+                    Collections.nCopies(equal - 1, new Object[] {row.lane(), first[0]}));
+        }
+        return equal > 0;
     }
 
     // ---- cancelling

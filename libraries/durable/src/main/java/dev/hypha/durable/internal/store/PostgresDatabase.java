@@ -1,8 +1,8 @@
 package dev.hypha.durable.internal.store;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.hypha.checkpoint.jdbc.BoundedSockets;
+import dev.hypha.checkpoint.jdbc.internal.PostgresPool;
+import dev.hypha.checkpoint.jdbc.internal.PostgresSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -42,28 +43,11 @@ final class PostgresDatabase extends Database {
         this.closing = closing;
     }
 
-    static PostgresDatabase open(String url, Optional<String> username, Optional<String> password) {
-        String seconds = String.valueOf(TIMEOUT.toSeconds());
-        HikariConfig config = new HikariConfig();
-        config.setPoolName("hypha-durable");
-        config.setDriverClassName("org.postgresql.Driver");
-        config.setJdbcUrl(url);
-        username.ifPresent(config::setUsername);
-        password.ifPresent(config::setPassword);
-        config.setMaximumPoolSize(CONNECTIONS_MAX);
-        config.setMinimumIdle(0);
-        config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
-        config.setValidationTimeout(CONNECTION_TIMEOUT.toMillis() / 2);
-        config.setInitializationFailTimeout(-1); // the first statement reports the kind of failure
-        config.addDataSourceProperty("connectTimeout", String.valueOf(CONNECTION_TIMEOUT.toSeconds()));
-        config.addDataSourceProperty("socketTimeout", seconds);
-        config.addDataSourceProperty("socketFactory", BoundedSockets.class.getName());
-        config.addDataSourceProperty("socketFactoryArg", String.valueOf(TIMEOUT.toMillis()));
-        config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty("logServerErrorDetail", "false"); // details contain arguments
-        config.addDataSourceProperty("ApplicationName", "hypha-durable");
-        HikariDataSource pool = new HikariDataSource(config);
-        return new PostgresDatabase(url.replaceFirst("\\?.*", ""), pool, pool::close);
+    static PostgresDatabase open(String url, Optional<String> username, Supplier<Optional<String>> password) {
+        PostgresSettings settings = new PostgresSettings(
+                "hypha-durable", url, username, password, CONNECTION_TIMEOUT, TIMEOUT, PostgresSettings.Tls.WARN);
+        HikariDataSource pool = PostgresPool.open(settings, CONNECTIONS_MAX);
+        return new PostgresDatabase(settings.address(), pool, pool::close);
     }
 
     @Override
@@ -89,9 +73,7 @@ final class PostgresDatabase extends Database {
                     inTransaction(connection, new Sql(connection, dialect, TRANSACTION_PRELUDE, false), work);
             };
         } catch (SQLException e) {
-            if (SqlErrors.isReadOnly(e) && source instanceof HikariDataSource pool) {
-                pool.evictConnection(connection); // after a failover, a new connection finds the primary
-            }
+            PostgresPool.renewAfterFailover(source, e);
             throw e;
         } finally {
             try {

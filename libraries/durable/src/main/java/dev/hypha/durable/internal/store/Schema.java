@@ -83,6 +83,7 @@ final class Schema {
                 .filter(found -> found.version() >= VERSION)
                 .orElseGet(() -> database.run(Database.Mode.TRANSACTION, true, Schema::migrate));
         checkVersion(header, database.name());
+        ReplicaIdentity.addToExistingTables(database);
         return header.storeId();
     }
 
@@ -102,6 +103,7 @@ final class Schema {
             }
         }
         if (found.isEmpty()) {
+            ReplicaIdentity.addToNewTables(sql);
             sql.update("INSERT INTO $meta VALUES (0, ?, 0)", UUID.randomUUID().toString());
         }
         sql.update("UPDATE $meta SET version = {version}");

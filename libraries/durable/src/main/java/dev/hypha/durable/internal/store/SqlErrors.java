@@ -35,7 +35,7 @@ final class SqlErrors {
         return state(e).equals("23505");
     }
 
-    static boolean isReadOnly(SQLException e) {
+    private static boolean isReadOnly(SQLException e) {
         return state(e).equals("25006") || sqliteCode(e) == SQLITE_READONLY;
     }
 
@@ -55,6 +55,8 @@ final class SqlErrors {
             remedy = "is read-only; let it take writes, or name the primary server";
         } else if (state(e).equals("53100") || sqliteCode(e) == SQLITE_FULL) {
             remedy = "is full; make room there";
+        } else if (state(e).equals("55000") && said.contains("hypha_durable_")) {
+            remedy = "publishes a table without a key; let its owner run ALTER TABLE ... REPLICA IDENTITY FULL";
         } else if (isBusy(e)) {
             remedy = "is locked by another transaction; keep those short";
         } else if (state(e).startsWith("28")

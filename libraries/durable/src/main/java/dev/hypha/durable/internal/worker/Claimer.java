@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the queues from which a worker claims, and starts what it gets. Queues of one priority take turns, so the
@@ -34,6 +35,9 @@ final class Claimer {
     /// The queues that may have due calls.
     private final Set<Long> due = new HashSet<>();
 
+    /// The calls that must run alone and that no worker had reserved at the last look, with their queues.
+    private final Map<Long, Long> suspects = new TreeMap<>();
+
     private Set<String> paused = Set.of();
     private long turns;
     private @Nullable Reservation reservation;
@@ -49,6 +53,7 @@ final class Claimer {
         final long number;
         final CallKind kind;
         final Placement placement;
+        final ClaimPause pause = new ClaimPause();
         long lastTurn;
 
         Queue(CallKind kind) {
@@ -59,7 +64,19 @@ final class Claimer {
     }
 
     /// A queue with the code that runs its calls now. It is not kept, as another version may become active.
-    private record Source(Queue queue, Code code) {}
+    private record Source(Queue queue, Code code) {
+        /// The stored placement, with the needs that the function has declared only since.
+        Placement placement() {
+            Placement all = queue.placement;
+            for (var need :
+                    code.function.callOptions().placement().rules().resources().entrySet()) {
+                if (!all.rules().resources().containsKey(need.getKey())) {
+                    all = all.requiring(need.getKey(), need.getValue());
+                }
+            }
+            return all;
+        }
+    }
 
     /// A call that must run alone, for which this worker lets its other calls end.
     private record Reservation(long lease, long seq, Source source) {}
@@ -83,12 +100,27 @@ final class Claimer {
     }
 
     /// May be called by any thread.
-    boolean canRun(long function) {
-        return runnable.containsKey(function);
+    boolean hasRoomFor(long function) {
+        @Nullable FunctionDescriptor<?, ?> known = runnable.get(function);
+        return known != null && context.host().room(known, known.callOptions().placement()) > 0;
+    }
+
+    /// Learns from the runs that have ended whether the node starts what is claimed.
+    void ended(Recorder.Effects effects) {
+        effects.notStarted().forEach(queue -> pauseOf(queue).ifPresent(it -> it.notStarted(System.nanoTime())));
+        effects.ran().forEach(queue -> pauseOf(queue).ifPresent(ClaimPause::end));
+    }
+
+    private Optional<ClaimPause> pauseOf(long queue) {
+        return queues.getOrDefault(queue, Optional.empty()).map(it -> it.pause);
     }
 
     void mayHaveCalls(long queue) {
         due.add(queue);
+    }
+
+    int dueQueues() {
+        return due.size();
     }
 
     boolean mayAllHaveCalls(Set<Long> queues) {
@@ -96,7 +128,7 @@ final class Claimer {
     }
 
     /// Takes over what the store has told.
-    void update(DurableStore store, long lease, Claims.Look look) {
+    void update(Claims.Look look) {
         paused = look.paused();
         due.clear();
         look.queues().forEach((queue, first) -> {
@@ -104,14 +136,21 @@ final class Claimer {
                 due.add(queue);
             }
         });
-        if (reservation != null
-                || isBusyWithSuspect()
-                || runs.isRetired()
-                || context.cluster().isRefused()) {
+        suspects.clear();
+        suspects.putAll(look.suspects());
+    }
+
+    /// Tried before each claim, because during a batch that computes, the node has room only at that moment.
+    private void reserveSuspect(DurableStore store, long lease) {
+        if (reservation != null || suspects.isEmpty() || isBusyWithSuspect()) {
             return;
         }
-        for (var each : look.suspects().entrySet()) {
-            Optional<Source> source = sourceOf(store, each.getValue()).filter(it -> !isPaused(it) && room(it) > 0);
+        for (var each : new TreeMap<>(suspects).entrySet()) {
+            Optional<Source> source = sourceOf(store, each.getValue()).filter(it -> !isPaused(it));
+            if (source.isPresent() && room(source.get()) == 0) {
+                continue;
+            }
+            suspects.remove(each.getKey());
             if (source.isPresent() && store.claims().reserve(lease, each.getKey())) {
                 reservation = new Reservation(lease, each.getKey(), source.get());
                 return;
@@ -145,6 +184,7 @@ final class Claimer {
     }
 
     Result claim(DurableStore store, long lease) {
+        reserveSuspect(store, lease);
         if (reservation != null) {
             return claimAlone(store, reservation);
         }
@@ -228,7 +268,11 @@ final class Claimer {
     }
 
     private int room(Source source) {
-        return context.host().room(source.code.function, source.queue.placement);
+        int room = context.host().room(source.code.function, source.placement());
+        if (room == 0) {
+            source.queue.pause.end(); // the node knows now that it is full, so its next report of room is believed
+        }
+        return source.queue.pause.lasts(System.nanoTime()) ? 0 : room;
     }
 
     private boolean isPaused(Source source) {
@@ -242,7 +286,7 @@ final class Claimer {
                 queues.clear();
             }
             store.claims().kindOf(queue).ifPresent(kind -> {
-                boolean mayRun = !kind.unit().isEmpty() || canRun(kind.functionId());
+                boolean mayRun = !kind.unit().isEmpty() || runnable.containsKey(kind.functionId());
                 queues.put(queue, mayRun ? Optional.of(new Queue(kind)) : Optional.empty());
             });
         }

@@ -34,7 +34,9 @@ final class Recorder {
     ///
     /// @param freedKeys the queues of the limited calls that have ended, whose keys may admit others
     /// @param requeued whether calls are to run again
-    record Effects(Set<Long> freedKeys, boolean requeued) {}
+    /// @param ran the queues of the calls that have run
+    /// @param notStarted the queues of those that were handed back without having begun
+    record Effects(Set<Long> freedKeys, boolean requeued, Set<Long> ran, Set<Long> notStarted) {}
 
     Recorder(WorkerContext context, Runs runs) {
         this.context = context;
@@ -48,6 +50,8 @@ final class Recorder {
 
     Effects recordReports(DurableStore store) {
         Set<Long> freedKeys = new HashSet<>();
+        Set<Long> ran = new HashSet<>();
+        Set<Long> notStarted = new HashSet<>();
         boolean requeued = false;
         while (fillBatch()) {
             List<Report> reports = batch.stream().map(Runs.Ended::report).toList();
@@ -64,6 +68,11 @@ final class Recorder {
                 if (claim.lane().isPresent()) {
                     freedKeys.add(each.run().queue());
                 }
+                if (each.report() instanceof Report.HandedBack it && !it.started()) {
+                    notStarted.add(each.run().queue());
+                } else {
+                    ran.add(each.run().queue());
+                }
                 count(each, accepted.contains(claim.run()));
                 if (each.report() instanceof Report.Succeeded || each.report() instanceof Report.Failed) {
                     byOrigin.computeIfAbsent(claim.origin(), _ -> new ArrayList<>())
@@ -73,7 +82,7 @@ final class Recorder {
             batch.clear();
             byOrigin.forEach(context.cluster()::ended);
         }
-        return new Effects(freedKeys, requeued);
+        return new Effects(freedKeys, requeued, ran, notStarted);
     }
 
     private boolean fillBatch() {

@@ -102,6 +102,11 @@ public final class Run implements StoredRun {
         return steps;
     }
 
+    /// Warns if a step needs what this run holds.
+    public void checkNeedsOf(Call<?> step) {
+        runs.stepNeeds().check(Objects.requireNonNull(call), step);
+    }
+
     // ---- starting
 
     /// @param allowed whether the lease is still valid; asked last, because decoding takes time

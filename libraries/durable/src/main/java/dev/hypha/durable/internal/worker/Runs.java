@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Runs {
     private final WorkerContext context;
     private final Alarm alarm;
+    private final StepNeeds stepNeeds;
 
     /// Fair, so that a call that has waited continues before a new one is claimed.
     private final Semaphore slots;
@@ -49,11 +50,16 @@ final class Runs {
     Runs(WorkerContext context, Alarm alarm) {
         this.context = context;
         this.alarm = alarm;
+        this.stepNeeds = new StepNeeds(context);
         this.slots = new Semaphore(context.concurrency(), true);
     }
 
     WorkerContext context() {
         return context;
+    }
+
+    StepNeeds stepNeeds() {
+        return stepNeeds;
     }
 
     // ---- the table

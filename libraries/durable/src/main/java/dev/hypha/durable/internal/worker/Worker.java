@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 /// 1. It records the reports of runs that have ended.
 /// 2. Four times a second, or when woken, it looks for due calls, signals, cancellations and the store's time.
 /// 3. It lets limited calls become ready.
-/// 4. It claims as many calls as there are free slots, and starts them at once.
+/// 4. It claims as many calls as there are free slots and the node has room for, and starts them at once.
 ///
 /// A turn that fails claims nothing, so a worker never has more unrecorded calls than slots. The next turn compares
 /// the store's list of this worker's calls with its own, because the answer to a claim may have been lost.
@@ -38,6 +38,12 @@ public final class Worker {
     private static final Logger LOG = NodeLog.of(Worker.class);
     private static final long COLLECT_NANOS = Duration.ofMillis(2).toNanos();
     private static final long ROOM_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
+    /// A processor can become free without any durable call ending. Asking the node for room does not use the
+    /// store.
+    private static final long ROOM_PAUSE_MAX_NANOS = Duration.ofMillis(10).toNanos();
+    /// With thousands of queues, asking takes time itself.
+    private static final long ROOM_PAUSE_PER_QUEUE_NANOS = 100_000;
+
     private static final long RECONCILE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -95,7 +101,7 @@ public final class Worker {
 
     /// Whether a call of a function would probably start here at once.
     public boolean hasRoomFor(long function) {
-        return claimer.canRun(function) && runs.hasFreeSlot() && !runs.isRetired();
+        return runs.hasFreeSlot() && !runs.isRetired() && claimer.hasRoomFor(function);
     }
 
     /// Tells that a call was added to a queue, and is due.
@@ -170,6 +176,10 @@ public final class Worker {
             return 0;
         }
         freedKeys.addAll(effects.freedKeys());
+        claimer.ended(effects);
+        if (!effects.ran().isEmpty()) {
+            roomPause = ROOM_PAUSE_NANOS; // a call frees its processor a moment after it has reported
+        }
         if (claimer.takeSuspectEnded()) {
             lookWanted.set(true);
         }
@@ -194,10 +204,12 @@ public final class Worker {
             }
         }
         Claimer.Result result = claimer.claim(store, lease);
-        roomPause = result == Claimer.Result.NO_ROOM ? Math.min(roomPause * 2, POLL_NANOS) : ROOM_PAUSE_NANOS;
+        long pause = roomPause;
+        long pauseMax = Math.max(ROOM_PAUSE_MAX_NANOS, claimer.dueQueues() * ROOM_PAUSE_PER_QUEUE_NANOS);
+        roomPause = result == Claimer.Result.NO_ROOM ? Math.min(pause * 2, pauseMax) : ROOM_PAUSE_NANOS;
         return switch (result) {
             case MORE -> 0;
-            case NO_ROOM -> Math.min(roomPause, untilLook());
+            case NO_ROOM -> Math.min(pause, untilLook());
             case DONE -> waitsForAdmission() ? 0 : untilLook();
         };
     }
@@ -242,7 +254,7 @@ public final class Worker {
         });
         notices.addAll(look.notices());
         deliverNotices(store);
-        claimer.update(store, lease, look);
+        claimer.update(look);
     }
 
     /// The notices stay here until they are delivered, because the store may have deleted them without an answer.

@@ -6,13 +6,13 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.WorkerStart;
 import dev.hypha.graph.spi.RowStore;
 import dev.hypha.graph.spi.RowStoreProvider;
-import dev.hypha.jobs.internal.LocalDisk;
+import dev.hypha.spi.internal.LocalDisk;
+import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.Services;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -63,7 +63,7 @@ public interface EdgeSpace extends Closeable {
                     "state.type is one of " + known + " here, was '" + type + "'; the artifact graph-" + type
                             + " may have it");
         }
-        delete(directory);
+        NodeFolder.deleteTree(directory);
         Files.createDirectories(directory);
         Path spill = Files.createDirectory(directory.resolve("spill"));
         RowStore store = provider.open(Files.createDirectory(directory.resolve("rows")));
@@ -76,7 +76,7 @@ public interface EdgeSpace extends Closeable {
             @Override
             public void close() throws IOException {
                 store.close();
-                delete(directory);
+                NodeFolder.deleteTree(directory);
             }
         };
     }
@@ -103,20 +103,7 @@ public interface EdgeSpace extends Closeable {
                 old = found.filter(each -> !each.endsWith(kept)).toList();
             }
             for (Path each : old) {
-                delete(each);
-            }
-        }
-    }
-
-    /// Deletes a directory with its content.
-    static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            List<Path> all;
-            try (Stream<Path> found = Files.walk(directory)) {
-                all = found.sorted(Comparator.reverseOrder()).toList();
-            }
-            for (Path each : all) {
-                Files.deleteIfExists(each);
+                NodeFolder.deleteTree(each);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.driver;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.StreamProgress;
 import dev.hypha.stream.StreamProgress.Phase;
@@ -12,6 +13,7 @@ import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Launch;
 import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
+import dev.hypha.stream.internal.worker.StoredPositions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -139,6 +141,7 @@ public final class Driver {
             return RETRY;
         }
         Resumption.Point point = resumption.choose(environment.random.nextLong());
+        restoreDefaults(point);
         Optional<String> obstacle = workerGroup.launch(new Launch(
                 HexFormat.of().toHexDigits(environment.random.nextLong()),
                 job.plan().fingerprint(),
@@ -148,9 +151,23 @@ public final class Driver {
             return RETRY;
         }
         monitor.launched(point);
+        if (job.plan().defaults() == StreamDefaults.SECOND_RELEASE) {
+            environment.log.accept("keeps the defaults of the second release; 'defaults: current' changes that");
+        }
         move = Optional.empty();
         execution = new Execution(job, point, environment.background, now());
         return Duration.ZERO;
+    }
+
+    private void restoreDefaults(Resumption.Point point) {
+        try {
+            job.plan().restore(new StoredPositions(job, point.base()).defaults());
+        } catch (CheckpointException e) {
+            if (StorePatience.isLoss(e)) {
+                throw e;
+            }
+            // The workers read the same chunks, and their report lets the job fall back to another checkpoint.
+        }
     }
 
     private Duration advance(Execution current) throws InterruptedException {

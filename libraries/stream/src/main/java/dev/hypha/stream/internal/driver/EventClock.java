@@ -1,6 +1,8 @@
 package dev.hypha.stream.internal.driver;
 
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.internal.plan.InputRules;
+import dev.hypha.stream.internal.plan.Plan;
 import dev.hypha.stream.internal.state.Checkpoint;
 import dev.hypha.stream.internal.state.Checkpoint.Latest;
 import dev.hypha.stream.internal.state.Resumption;
@@ -32,6 +34,7 @@ final class EventClock {
     private static final long CURRENT_MILLIS = 60_000;
 
     private final List<InputRules> inputs;
+    private final boolean waitsAfterOldEvents;
     private final Map<String, Latest> latest = new HashMap<>();
 
     /// The inputs without times that have been read to their current end.
@@ -43,8 +46,9 @@ final class EventClock {
     /// For how long the clock still waits before event time follows it.
     private long clockWait;
 
-    EventClock(List<InputRules> inputs, Resumption.Point point) {
-        this.inputs = inputs;
+    EventClock(Plan plan, Resumption.Point point) {
+        this.inputs = plan.inputs();
+        this.waitsAfterOldEvents = plan.defaults() == StreamDefaults.CURRENT;
         this.time = point.base().moment().eventTime();
         latest.putAll(point.base().moment().inputs());
         latest.keySet().retainAll(point.kept());
@@ -96,11 +100,11 @@ final class EventClock {
     }
 
     /// How old the latest event of an input was when it was read.
-    private static long age(InputRules input, Latest newest) {
+    private long age(InputRules input, Latest newest) {
         if (newest.time() == Long.MIN_VALUE) {
             return Long.MAX_VALUE;
         }
-        return input.takesAllAsCurrent() ? 0 : newest.seenAt() - newest.time();
+        return waitsAfterOldEvents && !input.takesAllAsCurrent() ? newest.seenAt() - newest.time() : 0;
     }
 
     /// @param passed the time by which event time may follow the clock

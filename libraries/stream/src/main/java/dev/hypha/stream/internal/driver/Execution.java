@@ -34,7 +34,7 @@ final class Execution {
     Execution(Job job, Resumption.Point point, Executor background, long now) {
         this.job = job;
         this.point = point;
-        this.clock = new EventClock(job.plan().inputs(), point);
+        this.clock = new EventClock(job.plan(), point);
         this.checkpoints = new CheckpointCycle(job, point, background);
         this.begun = now;
         this.checkpointAt = now;

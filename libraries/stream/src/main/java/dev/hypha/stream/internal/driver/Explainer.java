@@ -161,7 +161,7 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
             return Optional.of("its results are still being computed");
         } else if (seen.holder().isPresent()) {
             return seen.holder().map(holder -> holder(holder, due));
-        } else if (seen.clockWait() > 0 && plan.inputs().stream().allMatch(InputRules::followsClock)) {
+        } else if (waitsAfterOldEvents(step)) {
             return Optional.of(
                     "all inputs are silent, and their last events were old, so more may follow; the clock waits for another "
                             + span(seen.clockWait()) + ", unless the program calls withClock");
@@ -171,6 +171,17 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
                         ? "all inputs are silent, and the clock needs another " + span(due - seen.eventTime())
                                 + " to get there"
                         : "all inputs are silent, and the program waits for events instead of the clock");
+    }
+
+    /// Whether the next result of a step only waits because the last events were old.
+    boolean waitsAfterOldEvents(Step step) {
+        return seen.clockWait() > 0
+                && seen.holder().isEmpty()
+                && seen.barrier().flow() == Report.Flow.OPEN
+                && !step.isInBackground()
+                && seen.nextDue(step) > seen.eventTime()
+                && seen.nextDue(step) != Long.MAX_VALUE
+                && plan.inputs().stream().allMatch(InputRules::followsClock);
     }
 
     private String holder(EventClock.Holder holder, long due) {

@@ -39,6 +39,7 @@ final class Monitor {
     private volatile Phase phase = Phase.STARTING;
     private volatile String obstacle = "";
     private boolean isNewExecution;
+    private boolean hasWarnedOfClock;
     private Measurements measurements = Measurements.NONE;
 
     Monitor(Job job, Consumer<String> log, Consumer<String> warnings) {
@@ -128,6 +129,11 @@ final class Monitor {
     private void warn(Observation seen) {
         Explainer explainer = new Explainer(job.plan(), seen, seen);
         for (Step step : job.plan().steps()) {
+            if (!hasWarnedOfClock && explainer.waitsAfterOldEvents(step)) {
+                hasWarnedOfClock = true;
+                warnings.accept("the results of the " + step.label() + " wait: "
+                        + explainer.heldBy(step).orElseThrow());
+            }
             explainer.warning(step).ifPresent(warning -> {
                 if (!warning.equals(warned.get(step.index()))
                         && seen.now() - WARNING_MILLIS >= warnedAt.getOrDefault(step.index(), Long.MIN_VALUE)) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.internal.data.Json;
@@ -39,7 +40,7 @@ public final class CsvEncoder {
             String row = cells.stream()
                     .map(cell -> cell.value
                             .apply(result)
-                            .map(value -> text(value, cell.type, escapesFormulas))
+                            .map(value -> text(value, cell.type, StrictJson.forWriting(type), escapesFormulas))
                             .orElse(""))
                     .collect(Collectors.joining(","));
             // Readers pass over a row that has only separators.
@@ -73,7 +74,7 @@ public final class CsvEncoder {
                 .toList();
     }
 
-    private static String text(Object value, JavaType type, boolean escapesFormulas) {
+    private static String text(Object value, JavaType type, ObjectMapper mapper, boolean escapesFormulas) {
         if (value instanceof Number) {
             return value.toString();
         }
@@ -81,7 +82,7 @@ public final class CsvEncoder {
         if (value instanceof String || Scalar.ALL.containsKey(value.getClass())) {
             text = value.toString();
         } else {
-            JsonNode json = tree(value, type);
+            JsonNode json = tree(value, type, mapper);
             text = json.isValueNode() ? json.asText() : json.toString();
         }
         String safe = escapesFormulas && FORMULA.matcher(text).lookingAt() ? "'" + text : text;
@@ -89,10 +90,10 @@ public final class CsvEncoder {
     }
 
     /// Only the declared type shows that a value is an alternative of a sealed one.
-    private static JsonNode tree(Object value, JavaType type) {
-        try (TokenBuffer tokens = new TokenBuffer(StrictJson.MAPPER, false)) {
-            StrictJson.MAPPER.writerFor(type).writeValue(tokens, value);
-            return StrictJson.MAPPER.readTree(tokens.asParser());
+    private static JsonNode tree(Object value, JavaType type, ObjectMapper mapper) {
+        try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
+            mapper.writerFor(type).writeValue(tokens, value);
+            return mapper.readTree(tokens.asParser());
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -29,6 +29,9 @@ public final class CsvFormat<T> implements FileFormat<T> {
     private static final Pattern DATA = Pattern.compile("^\"?-?[0-9][^ ]{0,40}[,;|\t]|[,;|\t]\"?-?[0-9]");
 
     private static final int DATA_ROWS = 3;
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+    private static final Pattern COMMA_OF_TEXT = Pattern.compile("\\p{L}, \\p{L}");
+    private static final Pattern BARE_COMMA = Pattern.compile(",[^ ,]");
     private static final List<Separator> USUAL =
             List.of(Separator.TAB, Separator.SEMICOLON, Separator.BAR, Separator.COMMA, Separator.BLANKS);
 
@@ -118,6 +121,8 @@ public final class CsvFormat<T> implements FileFormat<T> {
         /// The most cells of a row since the file was opened.
         private int widest;
 
+        private boolean isInDoubt;
+
         Rows(Separator separator, RowFields splitter, List<String> first) {
             this.separator = separator;
             this.splitter = splitter;
@@ -157,12 +162,30 @@ public final class CsvFormat<T> implements FileFormat<T> {
                     && cells.containsAll(header);
         }
 
-        /// Some programs end each row with a separator. In a single row, an empty cell too many is rather the last
-        /// column, moved by a separator within a cell.
         private boolean isTooWide(List<String> cells) {
-            return cells.size() > header.size()
-                    && (!cells.stream().skip(header.size()).allMatch(String::isEmpty)
-                            || (widest > 0 && cells.size() > widest && mayEndEmpty()));
+            return !cells.stream().skip(header.size()).allMatch(String::isEmpty);
+        }
+
+        /// Some programs end each row with a separator. In a single row, an empty cell too many may also be the last
+        /// column, moved by a separator within a cell.
+        private boolean mayBeShifted(List<String> cells) {
+            return widest > 0 && cells.size() > Math.max(header.size(), widest) && mayEndEmpty();
+        }
+
+        /// In `2,Smith, John,Rome,` only the comma that belongs to a text has a blank after it.
+        private boolean hasCommaOfText(String row) {
+            String unquoted = QUOTED.matcher(row.strip()).replaceAll("\"");
+            return separator.equals(Separator.COMMA)
+                    && COMMA_OF_TEXT.matcher(unquoted).find()
+                    && BARE_COMMA.matcher(unquoted).find();
+        }
+
+        @Override
+        public Optional<String> doubt() {
+            return isInDoubt
+                    ? Optional.of("ends with more separators than the rows above; if one (" + separator
+                            + ") belongs to a cell, the cells after it are misread, so put quotes around that cell")
+                    : Optional.empty();
         }
 
         private boolean mayEndEmpty() {
@@ -192,11 +215,13 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 throw new LineDecoder.RestUnreadable(
                         "it is a second header, whose columns " + RowFields.shown(cells.toString())
                                 + " have another order; put the rows from there on into a file of their own");
-            } else if (isTooWide(cells)) {
+            } else if (isTooWide(cells)
+                    || (mayBeShifted(cells) && hasCommaOfText(new String(bytes, from, length, UTF_8)))) {
                 throw new IllegalArgumentException("it has " + cells.size() + " cells for " + header.size()
                         + " columns; put quotes around cells that contain the separator (" + separator + ")");
             }
-            widest = Math.max(widest, cells.size());
+            isInDoubt = mayBeShifted(cells);
+            widest = isInDoubt ? widest : Math.max(widest, cells.size());
             Object[] values = new Object[fields.size()];
             for (int at = 0; at < values.length; at++) {
                 List<Integer> column = columns.get(at);

@@ -42,6 +42,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
     /// Since when the file has been outside of the folder and silent.
     private OptionalLong outsideSince = OptionalLong.empty();
 
+    private final Warnings warnings;
     private Mark mark;
     private @Nullable String id;
     private long nextTurn = Long.MIN_VALUE;
@@ -58,9 +59,17 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
     /// Whether the last read did not find the file, or found other content.
     private boolean isInDoubt;
 
-    Cursor(FileStat seen, OpenFile file, Head<T> head, Start.At start, boolean follows, ReadAhead<T> ahead)
+    Cursor(
+            FileStat seen,
+            OpenFile file,
+            Head<T> head,
+            Start.At start,
+            boolean follows,
+            ReadAhead<T> ahead,
+            Warnings warnings)
             throws IOException {
         this.ahead = ahead;
+        this.warnings = warnings;
         this.seen = seen;
         this.head = head;
         this.mark = start.mark().of(seen.id());
@@ -345,6 +354,10 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
                     throw new StreamException(
                             StreamException.Kind.INPUT,
                             origin(file, base + at) + " cannot be read: " + e.getMessage() + ", and resume the job");
+                }
+                Optional<String> doubt = event.flatMap(_ -> head.decoder().doubt());
+                if (doubt.isPresent()) {
+                    warnings.warn(origin(file, base + at) + " " + doubt.get());
                 }
                 event.ifPresent(out::emit);
             } else {

@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.stream.spi.Sink;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -67,7 +68,7 @@ public final class FileAppender<T> implements Sink.Writer<T> {
         if (hasMoved) {
             throw new IOException(file.path + " was moved during a write, which is repeated in a new file");
         } else if (isNew) {
-            SinkFolder.sync(folder.path());
+            AtomicFiles.flushFolder(folder.path());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.files;
 
 import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 /// @param pattern a glob for the names in the folder
 /// @param follows whether the source waits for more lines and files
 /// @param subfolders whether they are read; by default only those named like `day=2026-03-01` are
+/// @param readsCopies whether a file that is named after another one and repeats it is read too; by default not
 /// @param isTable whether reading a line again does no harm
 public record FileSettings(
         Path path,
@@ -26,6 +28,7 @@ public record FileSettings(
         TextFormat text,
         EventFormat values,
         Optional<Boolean> subfolders,
+        Optional<Boolean> readsCopies,
         boolean isTable) {
     private static final Pattern UNFINISHED = Pattern.compile("(?is)[._].*|.*(\\.tmp|\\.part|~)");
 
@@ -40,31 +43,49 @@ public record FileSettings(
     /// Follows all files of a path, and detects their format.
     public static FileSettings of(Path path) {
         return new FileSettings(
-                path, Optional.empty(), true, TextFormat.OPEN, EventFormat.DEFAULT, Optional.empty(), false);
+                path,
+                Optional.empty(),
+                true,
+                TextFormat.OPEN,
+                EventFormat.DEFAULT,
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     public FileSettings matching(String glob) {
-        return new FileSettings(path, Optional.of(glob), follows, text, values, subfolders, isTable);
+        return new FileSettings(path, Optional.of(glob), follows, text, values, subfolders, readsCopies, isTable);
     }
 
     public FileSettings once() {
-        return new FileSettings(path, pattern, false, text, values, subfolders, isTable);
+        return new FileSettings(path, pattern, false, text, values, subfolders, readsCopies, isTable);
     }
 
     public FileSettings with(TextFormat other) {
-        return new FileSettings(path, pattern, follows, other, values, subfolders, isTable);
+        return new FileSettings(path, pattern, follows, other, values, subfolders, readsCopies, isTable);
     }
 
     public FileSettings with(EventFormat other) {
-        return new FileSettings(path, pattern, follows, text, other, subfolders, isTable);
+        return new FileSettings(path, pattern, follows, text, other, subfolders, readsCopies, isTable);
     }
 
     public FileSettings withSubfolders(boolean all) {
-        return new FileSettings(path, pattern, follows, text, values, Optional.of(all), isTable);
+        return new FileSettings(path, pattern, follows, text, values, Optional.of(all), readsCopies, isTable);
+    }
+
+    public FileSettings withCopies(boolean reads) {
+        return new FileSettings(path, pattern, follows, text, values, subfolders, Optional.of(reads), isTable);
+    }
+
+    /// Fills in what the user has left open.
+    public FileSettings with(StreamDefaults defaults) {
+        return defaults == StreamDefaults.CURRENT
+                ? this
+                : withSubfolders(subfolders.orElse(false)).withCopies(readsCopies.orElse(true));
     }
 
     public FileSettings asTable() {
-        return new FileSettings(path, pattern, follows, text, values, subfolders, true);
+        return new FileSettings(path, pattern, follows, text, values, subfolders, readsCopies, true);
     }
 
     /// Whether a name is one that programs give to what is hidden or not complete.

@@ -199,7 +199,8 @@ final class FileTracker<T> implements Closeable {
         }
         switch (start.orElse(null)) {
             case Start.At at -> {
-                return Optional.of(new Cursor<>(seen, file, top.orElseThrow(), at, settings.follows(), ahead));
+                return Optional.of(
+                        new Cursor<>(seen, file, top.orElseThrow(), at, settings.follows(), ahead, warnings));
             }
             case Start.Later(String why) -> {
                 others.remove(seen.key());

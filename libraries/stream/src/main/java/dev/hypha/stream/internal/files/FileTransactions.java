@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -65,9 +65,9 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     private void create(Path lanes) throws IOException {
         Path fresh = Files.createDirectory(lanes.resolve(UUID.randomUUID() + DRAFT));
         Path marker = Files.createFile(newName(0).in(fresh, MARKER));
-        SinkFolder.sync(fresh);
+        AtomicFiles.flushFolder(fresh);
         try {
-            Files.move(fresh, own, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(fresh, own);
         } catch (FileSystemException e) {
             Files.delete(marker);
             Files.delete(fresh);
@@ -75,7 +75,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
                 throw e;
             }
         }
-        SinkFolder.sync(lanes);
+        AtomicFiles.flushFolder(lanes);
     }
 
     private CommitName newName(long number) {
@@ -113,7 +113,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
             Files.deleteIfExists(draft);
             throw e;
         }
-        SinkFolder.sync(own);
+        AtomicFiles.flushFolder(own);
     }
 
     /// Completes the last commit, deletes the drafts that can no longer be committed, and returns the marker.
@@ -124,11 +124,11 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
                 .orElseThrow(() -> new IOException(own + " has no marker; if it was deleted, delete this folder too"));
         if (Files.exists(last.in(own, DRAFT))) {
             // The marker must be on disk before its results show, or they are published again after a power failure.
-            SinkFolder.sync(own);
+            AtomicFiles.flushFolder(own);
             move(
                     last.in(own, DRAFT),
                     folder.path().resolve(String.format(Locale.ROOT, "%s-%010d%s", lane, last.number, last.extension)));
-            SinkFolder.sync(folder.path());
+            AtomicFiles.flushFolder(folder.path());
         }
         for (CommitName draft : CommitName.among(names, DRAFT).toList()) {
             if (draft.number <= last.number && !draft.equals(last)) {
@@ -141,7 +141,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
     /// Renames a file, unless another writer has done so.
     private static void move(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(from, to);
         } catch (NoSuchFileException e) {
             if (Files.exists(from)) {
                 throw e;

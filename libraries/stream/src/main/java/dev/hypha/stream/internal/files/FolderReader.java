@@ -18,6 +18,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One worker's share of the files of a source. It decides when the folder is listed, and which files are partitions:
@@ -64,6 +65,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
     private List<String> emptyBefore = List.of();
     private Listing listing;
     private long scannedAt;
+    private boolean hasNamedSubfolder;
 
     /// Lists the files for the first time.
     ///
@@ -138,7 +140,28 @@ public final class FolderReader<T> implements Source.Reader<T> {
         return files <= SMALL_FOLDER || millis.getAsLong() - scannedAt >= files / FILES_PER_MILLI;
     }
 
+    /// Beside files of its own, a folder such as `state=done` is often no part of the input.
+    private void warnOfSubfolder() {
+        if (hasNamedSubfolder
+                || context.worker() != 0
+                || settings.subfolders().isPresent()
+                || !listing.hasSubfolders()) {
+            return;
+        }
+        Map<Boolean, List<String>> files = listing.files().values().stream()
+                .filter(FileStat::isWanted)
+                .map(FileStat::below)
+                .collect(Collectors.partitioningBy(name -> name.contains("/")));
+        hasNamedSubfolder = files.values().stream().noneMatch(List::isEmpty);
+        if (hasNamedSubfolder) {
+            warnings.warn("beside the files of " + settings.path() + ", those of subfolders such as "
+                    + files.getOrDefault(true, List.of()).getFirst()
+                    + " are read; set the option 'subfolders' to no to leave them out");
+        }
+    }
+
     private void takeListing() throws IOException {
+        warnOfSubfolder();
         tracker.update(listing, listed::containsKey, millis.getAsLong()).stream()
                 .filter(cursor -> cursor.mark().isListed())
                 .forEach(waiting::add);

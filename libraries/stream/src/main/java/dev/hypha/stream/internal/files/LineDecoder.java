@@ -32,6 +32,11 @@ public interface LineDecoder<T> {
         return from;
     }
 
+    /// What the user should know about the line that [#decode] has just accepted.
+    default Optional<String> doubt() {
+        return Optional.empty();
+    }
+
     /// Whether a line is known to be whole although it has no line end.
     default boolean isWhole(byte[] line) {
         return false;

@@ -125,6 +125,11 @@ final class Listing {
         return files;
     }
 
+    /// Whether any subfolder is read.
+    boolean hasSubfolders() {
+        return stamps.size() > 1;
+    }
+
     /// A subfolder that is not read.
     Optional<Path> unreadFolder() {
         return unreadFolder;

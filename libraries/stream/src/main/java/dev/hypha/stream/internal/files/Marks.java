@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 ///
 /// Nodes of the second release read it too, so a job can move between both during an upgrade. They ignore the flags
 /// that have the [FileId], and take the [Mark.Details] for a mark whose offset no file reaches.
-final class Marks {
+public final class Marks {
+    /// The kind of the sources that store their positions in this form.
+    public static final String SOURCE_KIND = "files";
+
     private static final int VERSION = 1;
     private static final int IN_LONG_LINE = 1;
     private static final int LISTED = 2;
@@ -50,6 +53,20 @@ final class Marks {
             }
         }
         return out.take();
+    }
+
+    /// Whether some positions have marks, and none of these has the [FileId] that later releases store.
+    public static boolean areOfSecondRelease(List<byte[]> positions) {
+        List<FileId> ids;
+        try {
+            ids = positions.stream()
+                    .flatMap(each -> read(each).stream())
+                    .map(Mark::id)
+                    .toList();
+        } catch (RuntimeException e) {
+            return false; // a source of the application has the same kind, and a form of its own
+        }
+        return !ids.isEmpty() && ids.stream().allMatch(FileId.UNKNOWN::equals);
     }
 
     static List<Mark> read(byte[] position) {

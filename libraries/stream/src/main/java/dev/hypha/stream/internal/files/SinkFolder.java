@@ -1,11 +1,10 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.spi.internal.AtomicFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
@@ -18,12 +17,10 @@ public record SinkFolder(Path path) {
         Path own = path.resolve(".hypha").resolve(name);
         if (!Files.isDirectory(own)) {
             try {
-                Files.createDirectories(own);
+                AtomicFiles.createFolders(own);
             } catch (FileSystemException e) {
                 throw new IOException(path + " must be a folder in which this process may write (" + e + ")", e);
             }
-            sync(path.resolve(".hypha"));
-            sync(path);
         }
         return own;
     }
@@ -32,26 +29,15 @@ public record SinkFolder(Path path) {
     public void create(String name, byte[] content) throws IOException {
         Path draft = own("drafts").resolve(UUID.randomUUID() + ".draft");
         try {
-            Files.write(draft, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-            Files.move(draft, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.publish(Files.write(draft, content, StandardOpenOption.CREATE_NEW), path.resolve(name));
         } finally {
             Files.deleteIfExists(draft);
         }
-        sync(path);
     }
 
     static List<String> names(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString()).toList();
-        }
-    }
-
-    /// Makes the names in a folder survive a power failure, where the system can open folders.
-    static void sync(Path folder) throws IOException {
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel channel = FileChannel.open(folder)) {
-                channel.force(true);
-            }
         }
     }
 }

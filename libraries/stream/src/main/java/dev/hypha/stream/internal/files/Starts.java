@@ -146,7 +146,9 @@ final class Starts {
         if (mayRepeat && settings.follows() && !growth.hasSettled(seen) && copies.holdOriginals(head.hash(), file)) {
             return new Start.Later("may be the copy of a file that is being rotated");
         }
-        Optional<Cursor<?>> original = mayRepeat ? copies.namedOriginal(seen, head.hash(), file) : Optional.empty();
+        Optional<Cursor<?>> original = mayRepeat && !settings.readsCopies().orElse(false)
+                ? copies.namedOriginal(seen, head.hash(), file)
+                : Optional.empty();
         if (original.isPresent()) {
             return copy(seen, file, head, original.get());
         }
@@ -170,8 +172,8 @@ final class Starts {
         if (original.mark().offset() < file.size() && original.hasBacklog()) {
             return new Start.Later("is a copy of " + original.seen().name() + ", which is read first");
         }
-        warnings.warn(
-                seen.name() + " is a copy of " + original.seen().name() + "; the lines that both have are read once");
+        warnings.warn(seen.name() + " is a copy of " + original.seen().name()
+                + "; the lines that both have are read once, unless the option 'read-copies' is set");
         return new Start.At(Mark.at(
                 head, seen.id(), file, Math.min(file.size(), original.mark().offset())));
     }

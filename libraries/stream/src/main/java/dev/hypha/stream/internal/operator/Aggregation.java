@@ -41,7 +41,8 @@ public record Aggregation(
         };
     }
 
-    void late(Object event, long time, Window missed, long eventTime, StepContext context) {
+    /// Handles a late event, and returns whether the program has an output for it.
+    boolean late(Object event, long time, Window missed, long eventTime, StepContext context) {
         if (failsOnLate) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
@@ -49,12 +50,14 @@ public record Aggregation(
                             + context.label() + " that ends at " + missed.end()
                             + "; allow more disorder in timedBy, or use lateTo");
         }
-        if (!context.setAside(new Late<>(event, missed)) && eventTime == Long.MAX_VALUE) {
+        boolean isKept = context.setAside(new Late<>(event, missed));
+        if (!isKept && eventTime == Long.MAX_VALUE) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
                     "the job had reached the end of its input and closed all windows, so the " + context.label()
                             + " cannot count an event of " + Instant.ofEpochMilli(time)
                             + "; resume it with --reset-event-time or resetEventTime(), or start again under another name");
         }
+        return isKept;
     }
 }

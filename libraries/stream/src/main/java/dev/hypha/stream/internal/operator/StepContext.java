@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.operator;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
@@ -53,6 +54,9 @@ public interface StepContext {
 
     /// Runs work outside the rounds. Such work may only call [#reader] and [#runtime].
     Executor background();
+
+    /// What the job does where releases differ.
+    StreamDefaults defaults();
 
     /// The worker's node, if the job has one.
     Optional<DistributedRuntime> runtime();

@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.operator;
 
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Batch;
+import dev.hypha.stream.internal.data.UnitlessTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.ToLongFunction;
@@ -18,7 +19,6 @@ public final class Timing implements Operator {
     static final long TIME_MAX = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
     private static final long TIME_MIN = Instant.parse("0000-01-01T00:00:00Z").toEpochMilli();
-    private static final long SECONDS_OF_2001 = 1_000_000_000;
     private static final long WARNING_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(Timing.class);
 
@@ -34,7 +34,7 @@ public final class Timing implements Operator {
     /// Creates the operator of one worker.
     ///
     /// @param hasRealClock false in a simulation, whose clock says nothing about its events
-    /// @param suspectsSeconds whether the first times are refused if they look like seconds that were read as
+    /// @param suspectsSeconds whether the first times are reported if they look like seconds that were read as
     ///     milliseconds
     public Timing(ToLongFunction<Object> time, boolean hasRealClock, boolean suspectsSeconds, StepContext context) {
         this.time = time;
@@ -64,12 +64,19 @@ public final class Timing implements Operator {
     private void begin(long first) {
         if (hasRealClock
                 && suspectsSeconds
-                && first >= SECONDS_OF_2001
+                && UnitlessTimes.isPresent(first)
                 && first <= (context.now() + AHEAD_MAX) / 1000) {
-            throw refusal(
-                    first,
-                    "which as seconds would be " + Instant.ofEpochSecond(first)
-                            + "; set the source's option time-unit to seconds, or use timedByMillis if 1970 is meant");
+            String doubt = "which as seconds would be " + Instant.ofEpochSecond(first);
+            if (UnitlessTimes.has(first)) {
+                throw refusal(
+                        first,
+                        doubt + "; set the source's option time-unit to seconds, or to milliseconds if 1970 is meant");
+            }
+            LOG.warn(
+                    "an event at {} has the time {}, {}; use timedByMillis if 1970 is meant",
+                    context.label(),
+                    Instant.ofEpochMilli(first),
+                    doubt);
         }
         reached = first;
     }

@@ -1,13 +1,19 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
+import java.time.Instant;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Aggregates tumbling, sliding and calendar windows. It fires them in the order of their ends, partition by partition.
 final class WindowOperator extends KeyedOperator {
+    private static final Logger LOG = LoggerFactory.getLogger(WindowOperator.class);
+
     private final Aggregation aggregation;
     private final Windowing.Grid grid;
     private final Partials partials;
@@ -18,6 +24,8 @@ final class WindowOperator extends KeyedOperator {
     private final long[] fired = new long[Partitions.COUNT];
 
     private final long[] due = new long[Partitions.COUNT];
+
+    private boolean hasWarned;
 
     WindowOperator(StepContext context, Aggregation aggregation, Windowing.Grid grid) {
         super(context);
@@ -78,16 +86,27 @@ final class WindowOperator extends KeyedOperator {
         }
         for (int row = 0; row < batch.size(); row++) {
             long time = batch.times()[row];
-            if (isLate(time)) {
-                long end = grid.endAfter(time);
-                aggregation.late(batch.rows()[row], time, Window.of(grid.start(end), end), eventTime(), context);
-            }
-            if (!isLate(time) || hasOpenWindow(time)) {
+            if (!isLate(time) || setAside(batch.rows()[row], time)) {
                 counted.add(batch.rows()[row], time);
             }
         }
         partials.add(counted, sample);
         counted.clear();
+    }
+
+    /// Handles a late event, and returns whether it still counts.
+    private boolean setAside(Object event, long time) {
+        long end = grid.endAfter(time);
+        boolean isKept = aggregation.late(event, time, Window.of(grid.start(end), end), eventTime(), context);
+        boolean counts = hasOpenWindow(time) && context.defaults() == StreamDefaults.CURRENT;
+        if (isKept && counts && !hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "a late event of {} goes to lateTo, and also counts in the open windows of the {}; add it only to the closed ones, or give the job 'defaults: second-release'",
+                    Instant.ofEpochMilli(time),
+                    context.label());
+        }
+        return counts;
     }
 
     @Override

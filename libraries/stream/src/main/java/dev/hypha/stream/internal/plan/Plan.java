@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.plan;
 
 import dev.hypha.spi.StableHash;
 import dev.hypha.stream.DataType;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Codecs;
 import dev.hypha.stream.internal.data.Erasure;
@@ -20,13 +21,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The steps of a program, with its sources and sinks. It does not change after the job has started.
+/// The steps of a program, with its sources and sinks. Only its defaults change after the job has started.
 public final class Plan {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,49}");
     private static final Duration DURATION_MAX = Duration.ofDays(36_500);
@@ -39,6 +41,8 @@ public final class Plan {
 
     private final Map<String, Path> refusedFolders = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private Optional<StreamDefaults> chosenDefaults = Optional.empty();
+    private volatile StreamDefaults storedDefaults = StreamDefaults.CURRENT;
 
     public static StreamException mistake(String message) {
         return new StreamException(StreamException.Kind.PROGRAM, message);
@@ -110,6 +114,19 @@ public final class Plan {
     /// The folders for results that a sink refuses, by the name of their output.
     public Map<String, Path> refusedFolders() {
         return refusedFolders;
+    }
+
+    /// Those that the user has chosen, or else those of the checkpoint.
+    public StreamDefaults defaults() {
+        return chosenDefaults.orElse(storedDefaults);
+    }
+
+    public void choose(Optional<StreamDefaults> defaults) {
+        chosenDefaults = defaults;
+    }
+
+    public void restore(StreamDefaults stored) {
+        storedDefaults = stored;
     }
 
     /// What the job's user should know about its steps.

@@ -4,13 +4,12 @@ import dev.hypha.stream.Broken;
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.StreamException;
-import dev.hypha.stream.internal.data.ByteReader;
-import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.ColumnArrays;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint.Latest;
+import dev.hypha.stream.internal.worker.StoredPositions.Position;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
@@ -102,11 +101,11 @@ final class InputReader implements Emitter<Object>, Closeable {
     /// Opens the reader.
     ///
     /// @param stored what [#position] has returned on each worker
-    InputReader(InputRules rules, StepRunner runner, RoundState roundState, List<byte[]> stored) throws IOException {
+    InputReader(InputRules rules, StepRunner runner, RoundState roundState, List<Position> stored) throws IOException {
         this.rules = rules;
         this.runner = runner;
         this.roundState = roundState;
-        this.type = Erasure.of(((Step.Read) runner.step.work()).type());
+        this.type = Erasure.of(((Step.Read) runner.step.work()).type().with(runner.defaults()));
         List<byte[]> positions = new ArrayList<>();
         // No partition is ahead of its input, except after a reset of event time.
         long reached = roundState
@@ -116,12 +115,11 @@ final class InputReader implements Emitter<Object>, Closeable {
                 .inputs()
                 .getOrDefault(runner.label(), Latest.NONE)
                 .time();
-        for (byte[] bytes : stored) {
-            ByteReader in = new ByteReader(bytes);
-            positions.add(in.block());
-            while (in.hasMore()) {
-                restored.merge(in.text(), new Latest(Math.min(in.number(), reached), in.number()), Latest::max);
-            }
+        for (Position each : stored) {
+            positions.add(each.ofSource());
+            each.times()
+                    .forEach((id, latest) -> restored.merge(
+                            id, new Latest(Math.min(latest.time(), reached), latest.seenAt()), Latest::max));
         }
         WorkerContext context = roundState.context;
         this.reader = context.job()
@@ -189,11 +187,9 @@ final class InputReader implements Emitter<Object>, Closeable {
     }
 
     byte[] position() {
-        ByteWriter out = new ByteWriter().block(reader.position());
         Map<String, Latest> times = new HashMap<>(restored);
         partitions.forEach((id, state) -> times.put(id, state.latest));
-        times.forEach((id, latest) -> out.text(id).number(latest.time()).number(latest.seenAt()));
-        return out.take();
+        return new Position(reader.position(), times, Optional.of(runner.defaults())).bytes();
     }
 
     void committed() {

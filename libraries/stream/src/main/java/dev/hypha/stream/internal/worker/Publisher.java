@@ -167,7 +167,10 @@ final class Publisher {
     }
 
     private Sink.Context<Object> sinkContext(String lane) {
-        return new Sink.Context<>(lane, Erasure.of(write.type()), context.job().runtime());
+        return new Sink.Context<>(
+                lane,
+                Erasure.of(write.type().with(context.job().plan().defaults())),
+                context.job().runtime());
     }
 
     private Sink.Writer<Object> writer() throws IOException {

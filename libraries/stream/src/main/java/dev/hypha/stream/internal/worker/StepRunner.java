@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.worker;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
@@ -219,6 +220,11 @@ final class StepRunner implements StepContext {
     @Override
     public Executor background() {
         return roundState.context.background();
+    }
+
+    @Override
+    public StreamDefaults defaults() {
+        return roundState.context.job().plan().defaults();
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.hypha.stream.internal.state.ChunkWriter;
 import dev.hypha.stream.internal.state.LoggedState;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,9 +67,11 @@ public final class Worker implements AutoCloseable {
         }
         Worker worker = new Worker(context);
         try {
+            StoredPositions positions = new StoredPositions(context.job(), context.base());
+            context.job().plan().restore(positions.defaults());
             worker.restoreState();
             context.job().plan().steps().forEach(worker::addRunner);
-            worker.openInputs();
+            worker.openInputs(positions);
             return worker;
         } catch (RuntimeException | Error e) {
             worker.close();
@@ -126,22 +127,14 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    private void openInputs() {
-        Map<String, List<byte[]>> positions = new HashMap<>();
-        context.base().shares().stream()
-                .flatMap(share -> share.positions().stream())
-                .forEach(chunk -> {
-                    for (ByteReader in = new ByteReader(context.read(chunk)); in.hasMore(); ) {
-                        positions
-                                .computeIfAbsent(in.text(), _ -> new ArrayList<>())
-                                .add(in.block());
-                    }
-                });
-        positions.keySet().retainAll(context.launch().point().kept());
+    private void openInputs(StoredPositions positions) {
         for (InputRules rules : context.job().plan().inputs()) {
             StepRunner runner = runners.get(rules.step().index());
-            runner.perform(() -> inputs.add(
-                    new InputReader(rules, runner, roundState, positions.getOrDefault(runner.label(), List.of()))));
+            runner.perform(() -> inputs.add(new InputReader(
+                    rules,
+                    runner,
+                    roundState,
+                    context.restores(rules.step()) ? positions.of(runner.label()) : List.of())));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.hypha.stream.internal.files.BothWays.Row;
 import dev.hypha.stream.internal.files.BothWays.Tree;
 import dev.hypha.stream.internal.files.values.JsonEvents;
 import dev.hypha.stream.internal.files.values.Scalar;
+import dev.hypha.testkit.internal.Trial;
 import dev.hypha.text.TextFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class UsualFormsTest {
 
     private static final byte[] NOISE = "\"\\,:{}[] \t0-.eé;\u0000".getBytes(UTF_8);
 
-    private final Random random = new Random(Long.getLong("hypha.test.seed", 1));
+    private final Random random = new Random(Trial.SEED);
     private final BothWays ways = new BothWays();
 
     private String value(String name) {

@@ -1,5 +1,6 @@
 package dev.hypha.sql.duckdb.internal.child;
 
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
@@ -46,7 +47,8 @@ public final class ChildMain {
         Thread.ofPlatform().daemon().start(child::receive);
         volunteerForOomKiller();
         child.database.reset();
-        Thread.ofPlatform().daemon().start(child::reportProgress);
+        new BackgroundLoop(Thread.ofPlatform().daemon().name("progress"), child::reportProgress)
+                .startAfter(PROGRESS_PERIOD);
         while (true) {
             Frame request = child.requests.take();
             child.serving = request.kind() != Kind.RESET;
@@ -84,17 +86,11 @@ public final class ChildMain {
         Runtime.getRuntime().halt(0);
     }
 
-    private void reportProgress() {
-        try {
-            while (true) {
-                Thread.sleep(PROGRESS_PERIOD);
-                if (serving) {
-                    send(Kind.PROGRESS, List.of(database.percentDone()));
-                }
-            }
-        } catch (InterruptedException e) {
-            // Nobody interrupts it.
+    private Duration reportProgress() {
+        if (serving) {
+            send(Kind.PROGRESS, List.of(database.percentDone()));
         }
+        return PROGRESS_PERIOD;
     }
 
     private void serve(Frame request) throws SQLException {

@@ -39,7 +39,7 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
         if (start < 0) {
             return below(topOf(table), _ -> true, Integer.MAX_VALUE, table);
         }
-        String pattern = table.path().substring(start);
+        String pattern = withSlashes(table).substring(start);
         return below(
                 topOf(table),
                 FileSystems.getDefault().getPathMatcher("glob:" + pattern),
@@ -52,6 +52,11 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
         return !Files.notExists(topOf(table));
     }
 
+    /// A glob has slashes on Windows too.
+    private static String withSlashes(FileTable table) {
+        return table.path().replace(File.separatorChar, '/');
+    }
+
     private static Path topOf(FileTable table) {
         int start = patternStart(table);
         return Path.of(start < 0 ? table.path() : table.path().substring(0, start));
@@ -61,7 +66,7 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
     private static int patternStart(FileTable table) {
         Matcher wildcard = WILDCARD.matcher(table.path());
         return wildcard.find() && !new File(table.path()).exists()
-                ? table.path().lastIndexOf('/', wildcard.start()) + 1
+                ? withSlashes(table).lastIndexOf('/', wildcard.start()) + 1
                 : -1;
     }
 

@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class JsonEvents<T> {
     private final UsualJson usual;
     private final ObjectReader reader;
-    private final ObjectWriter writer;
+    private final DataType<T> type;
+    private volatile @Nullable ObjectWriter writer;
 
     public JsonEvents(DataType<T> type, EventFormat format) {
         JavaType resolved = StrictJson.MAPPER.constructType(type.type());
         reader = StrictJson.mapper(format, type.raw()).readerFor(resolved);
-        writer = StrictJson.MAPPER.writerFor(resolved);
+        this.type = type;
         usual = new UsualJson(resolved, format);
     }
 
@@ -60,9 +61,19 @@ public final class JsonEvents<T> {
         }
     }
 
+    /// Made on first use, so that a source does not warn of fields that a sink would leave out.
+    private ObjectWriter writer() {
+        @Nullable ObjectWriter known = writer;
+        if (known == null) {
+            known = StrictJson.forWriting(type).writerFor(StrictJson.MAPPER.constructType(type.type()));
+            writer = known;
+        }
+        return known;
+    }
+
     public byte[] write(T event) {
         try {
-            return writer.writeValueAsBytes(event);
+            return writer().writeValueAsBytes(event);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e.getOriginalMessage(), e);
         }
@@ -71,8 +82,8 @@ public final class JsonEvents<T> {
     /// Writes events as lines, until there are no more or the lines have about a size. They share Jackson's set-up,
     /// which costs as much as a small event.
     public void writeLines(Iterator<T> events, ByteArrayOutputStream out, int size) throws IOException {
-        try (JsonGenerator json = writer.createGenerator(out).setRootValueSeparator(null);
-                SequenceWriter values = writer.without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+        try (JsonGenerator json = writer().createGenerator(out).setRootValueSeparator(null);
+                SequenceWriter values = writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
                         .writeValues(json)) {
             while (out.size() < size && events.hasNext()) {
                 values.write(events.next());

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import dev.hypha.spi.internal.OnceLog;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
@@ -19,24 +20,32 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes Jackson write only the fields of a record, and read them with a [RecordReader].
 final class Records extends SimpleModule {
+    private static final OnceLog LOG = new OnceLog(Records.class);
+
     /// With any other annotation, Jackson reads the record itself.
     private static final Set<Class<?>> UNDERSTOOD = Set.of(JsonProperty.class, JsonAlias.class, JsonFormat.class);
 
     /// @param events the type whose fields may have other names
     /// @param names those names, by the field
-    Records(Class<?> events, Map<String, String> names) {
+    Records(Class<?> events, Map<String, String> names, boolean writesGetters) {
         super("records");
         setSerializerModifier(new BeanSerializerModifier() {
             @Override
             public List<BeanPropertyWriter> changeProperties(
                     SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> all) {
-                Set<String> getters = type.isRecordType() ? mereGetters(type) : Set.of();
-                all.removeIf(property -> getters.contains(property.getName()));
+                Set<String> getters = type.isRecordType() && !writesGetters ? mereGetters(type) : Set.of();
+                if (all.removeIf(property -> getters.contains(property.getName()))) {
+                    LOG.warn(
+                            type.getBeanClass().getName(),
+                            "the JSON of " + type.getBeanClass().getName() + " leaves out " + new TreeSet<>(getters)
+                                    + ", which only getters give; put @JsonProperty on a getter to write it, or @JsonIgnore to end this warning");
+                }
                 return all;
             }
         });

@@ -25,7 +25,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.internal.data.Codecs;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.text.RowFields;
@@ -40,16 +42,26 @@ import java.util.Objects;
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
     /// The mapper of the default format.
-    public static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class);
+    public static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class, false);
 
     private StrictJson() {}
 
     /// The mapper for the events of a type in a format.
     public static ObjectMapper mapper(EventFormat format, Class<?> events) {
-        return format.equals(EventFormat.DEFAULT) ? MAPPER : create(format, events);
+        return format.equals(EventFormat.DEFAULT) ? MAPPER : create(format, events, false);
     }
 
-    private static ObjectMapper create(EventFormat format, Class<?> events) {
+    /// The mapper that writes results of a type.
+    public static ObjectMapper forWriting(DataType<?> type) {
+        return type.defaults() == StreamDefaults.SECOND_RELEASE ? WithGetters.MAPPER : MAPPER;
+    }
+
+    /// Loaded only for jobs that need it.
+    private static final class WithGetters {
+        static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class, true);
+    }
+
+    private static ObjectMapper create(EventFormat format, Class<?> events, boolean writesGetters) {
         return JsonMapper.builder(JsonFactory.builder()
                         .disable(JsonFactory.Feature.CHARSET_DETECTION)
                         .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
@@ -59,7 +71,7 @@ public final class StrictJson {
                         new JavaTimeModule(),
                         scalars(format),
                         new SealedTypes(),
-                        new Records(events, format.namesIn(events)))
+                        new Records(events, format.namesIn(events), writesGetters))
                 .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
                 .enable(
                         DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,

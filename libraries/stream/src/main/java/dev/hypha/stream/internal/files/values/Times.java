@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.files.values;
 
 import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.internal.data.UnitlessTimes;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -28,10 +29,8 @@ final class Times {
 
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,19}");
     private static final Pattern WITH_DECIMALS = Pattern.compile("-?[0-9]{1,12}\\.[0-9]{1,20}");
-    /// The years 2001 to 2100 in seconds. In micro- or nanoseconds, they are numbers that no milliseconds ever are.
-    private static final long PRESENT_FROM = 1_000_000_000;
-
-    private static final long PRESENT_TO = 4_102_444_800L;
+    /// The year 2001 in microseconds. No milliseconds ever are so many.
+    private static final long MICROS_FROM = 1_000_000_000_000_000L;
     private static final DateTimeFormatter ISO = new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
             .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
@@ -40,11 +39,13 @@ final class Times {
             .withResolverStyle(ResolverStyle.STRICT);
 
     private final TimeUnit unit;
+    private final boolean hasUnit;
     private final Optional<DateTimeFormatter> pattern;
     private final Optional<ZoneId> zone;
 
     Times(EventFormat format) {
         unit = format.timeUnit();
+        hasUnit = format.hasTimeUnit();
         pattern = format.timePattern().map(Times::formatter);
         zone = format.timeZone();
     }
@@ -59,19 +60,15 @@ final class Times {
                 .withResolverStyle(ResolverStyle.STRICT);
     }
 
-    /// Whether a number of seconds since 1970 is a time of this century.
-    private static boolean isPresent(long seconds) {
-        return seconds >= PRESENT_FROM && seconds < PRESENT_TO;
-    }
-
     /// Reads a number since 1970.
     Instant sinceEpoch(long number) {
         if (unit != TimeUnit.MILLISECONDS) {
             return Instant.EPOCH.plus(number, unit.toChronoUnit());
-        } else if (number >= PRESENT_FROM * 1_000_000
-                && (isPresent(number / 1_000_000) || isPresent(number / 1_000_000_000))) {
+        } else if (number >= MICROS_FROM
+                && (UnitlessTimes.isPresent(number / 1_000_000) || UnitlessTimes.isPresent(number / 1_000_000_000))) {
             throw new DateTimeException("it has another unit");
         }
+        UnitlessTimes.read(number, hasUnit);
         return Instant.ofEpochMilli(number);
     }
 

@@ -1,0 +1,5 @@
+/// Measures durable calls beside bare SQL and db-scheduler.
+@NullMarked
+package dev.hypha.bench.durable;
+
+import org.jspecify.annotations.NullMarked;

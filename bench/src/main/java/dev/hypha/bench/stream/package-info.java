@@ -1,0 +1,5 @@
+/// Measures streams of generated events.
+@NullMarked
+package dev.hypha.bench.stream;
+
+import org.jspecify.annotations.NullMarked;

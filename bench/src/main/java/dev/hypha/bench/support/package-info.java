@@ -1,0 +1,5 @@
+/// What several benchmarks use.
+@NullMarked
+package dev.hypha.bench.support;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package dev.hypha.cli.internal.classpath;
+
+import dev.hypha.spi.internal.SharedApi;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.util.Iterator;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/// Gives the user's functions their own versions of libraries that Hypha has too. It loads the user's jars, and then
+/// Hypha's libraries a second time, so that these link against the user's versions. Only the API is shared.
+final class FunctionsLoader extends URLClassLoader {
+    static {
+        registerAsParallelCapable();
+    }
+
+    /// These find their plug-ins by the context class loader, and there is one of each in a process.
+    private static final List<String> ONCE = List.of("ch.qos.logback.", "io.opentelemetry.");
+
+    private final URLClassLoader own;
+    private final List<String> shared;
+
+    /// @param others all entries of the class path that are not the user's
+    FunctionsLoader(List<ClassPathEntry> user, List<ClassPathEntry> others) throws MalformedURLException {
+        super("functions", urls(Stream.concat(user.stream(), others.stream()).toList()), getPlatformClassLoader());
+        own = new URLClassLoader(urls(others), null);
+        shared = Stream.concat(SharedApi.prefixes(this, hypha()).stream(), ONCE.stream())
+                .toList();
+    }
+
+    private static ClassLoader hypha() {
+        return FunctionsLoader.class.getClassLoader();
+    }
+
+    private static URL[] urls(List<ClassPathEntry> entries) throws MalformedURLException {
+        URL[] urls = new URL[entries.size()];
+        for (int i = 0; i < urls.length; i++) {
+            urls[i] = entries.get(i).path().toUri().toURL();
+        }
+        return urls;
+    }
+
+    /// Whether Hypha's version of a package wins.
+    ///
+    /// @param name with slashes
+    boolean shares(String name) {
+        return shared.stream().anyMatch((name.replace('/', '.') + ".")::startsWith);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        return shared.stream().anyMatch(name::startsWith) && own.findResource(name.replace('.', '/') + ".class") != null
+                ? hypha().loadClass(name)
+                : super.loadClass(name, resolve);
+    }
+
+    /// Makes it the loader in which this thread, and those that it starts, find functions.
+    void install() {
+        var _ = DriverManager.getDrivers(); // those for Hypha's own use, by the present context class loader
+        Thread.currentThread().setContextClassLoader(this);
+        Iterator<Driver> drivers = ServiceLoader.load(Driver.class, this).iterator();
+        try {
+            drivers.forEachRemaining(_ -> {}); // they register themselves
+        } catch (ServiceConfigurationError | LinkageError e) {
+            // As DriverManager does: a function that needs the driver finds none.
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.hypha.spring;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.JoinHandle;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.testkit.internal.Await;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/// Functions of beans that compute share the JVM with the application.
+@Timeout(120)
+class ComputingBeansTest {
+    private final Spinner spinner = new Spinner();
+    private final ApplicationContextRunner application =
+            Apps.bare("hypha.listen=tcp://127.0.0.1:0", "hypha.cancel-grace=0s").withBean(Spinner.class, () -> spinner);
+
+    static class Spinner {
+        final AtomicInteger begun = new AtomicInteger();
+        volatile boolean released;
+
+        @DistributedFunction
+        void spin() {
+            begun.incrementAndGet();
+            while (!released) {
+                Thread.onSpinWait();
+            }
+        }
+
+        @DistributedFunction
+        int twice(int number) {
+            return 2 * number;
+        }
+    }
+
+    @AfterEach
+    void release() {
+        spinner.released = true;
+    }
+
+    private List<JoinHandle<Void>> spawn(ClusterRuntime node, int calls) {
+        return IntStream.range(0, calls)
+                .mapToObj(_ -> node.spawn(ComputingBeansTest_SpinnerCalls.spin()))
+                .toList();
+    }
+
+    @Test
+    void aBatchLeavesRoomForTheApplicationAndForShortCalls() {
+        application.run(context -> {
+            ClusterRuntime node = Apps.node(context);
+            int processors = node.inspection().processors().processors();
+            List<JoinHandle<Void>> batch = spawn(node, 20 * processors);
+            Await.until(() ->
+                    spinner.begun.get() + node.inspection().processors().total().waitingForProcessor() == batch.size());
+
+            Thread.startVirtualThread(() -> {}).join();
+            assertEquals(
+                    42, node.spawn(ComputingBeansTest_SpinnerCalls.twice(21)).join());
+            // Before the node knows the function, each carrier takes a call, also the spare ones of earlier batches.
+            assertTrue(spinner.begun.get() <= 3 * processors, spinner.begun + " calls have begun");
+
+            release();
+            for (JoinHandle<Void> each : batch) {
+                each.join();
+            }
+        });
+    }
+
+    @Test
+    void aStuckNodeIsOutOfServiceAndNamesTheFunction() {
+        application.run(context -> {
+            ClusterRuntime node = Apps.node(context);
+            HealthIndicator indicator = context.getBean("hyphaHealthIndicator", HealthIndicator.class);
+            List<JoinHandle<Void>> batch =
+                    spawn(node, node.inspection().processors().processors());
+            Await.until(() -> spinner.begun.get() == batch.size());
+
+            batch.forEach(JoinHandle::cancel);
+
+            assertHas(await(indicator, Status.OUT_OF_SERVICE).toString(), "is stuck", "Spinner.spin");
+            release();
+            var _ = await(indicator, Status.UP);
+        });
+    }
+
+    private static Health await(HealthIndicator indicator, Status status) {
+        return Await.value(
+                () -> Objects.requireNonNull(indicator.health()),
+                health -> health.getStatus().equals(status));
+    }
+}

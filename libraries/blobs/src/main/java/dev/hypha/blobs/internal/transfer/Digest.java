@@ -1,0 +1,60 @@
+package dev.hypha.blobs.internal.transfer;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/// Computes a SHA-256, in hexadecimal. For one thread at a time.
+public final class Digest {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final MessageDigest sha;
+    private long bytes;
+
+    public Digest() {
+        try {
+            sha = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    public static String of(ByteBuffer content) {
+        return new Digest().add(content).text();
+    }
+
+    public static String of(Path file) throws IOException {
+        return new Digest().addRest(file).text();
+    }
+
+    /// The number of bytes that were added.
+    public long bytes() {
+        return bytes;
+    }
+
+    public Digest add(ByteBuffer more) {
+        bytes += more.remaining();
+        sha.update(more.duplicate());
+        return this;
+    }
+
+    /// Adds what a file has beyond the number of bytes that were added before.
+    public Digest addRest(Path file) throws IOException {
+        try (FileChannel in = FileChannel.open(file)) {
+            ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(in.size() - bytes, 1, BUFFER_BYTES));
+            while (in.read(buffer.clear(), bytes) > 0) {
+                add(buffer.flip());
+            }
+        }
+        return this;
+    }
+
+    /// Ends the computation.
+    public String text() {
+        return HexFormat.of().formatHex(sha.digest());
+    }
+}

@@ -1,0 +1,79 @@
+package dev.hypha.blobs.internal.transfer;
+
+import dev.hypha.Call;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.NodeInfo;
+import dev.hypha.Outcome;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
+import dev.hypha.Toleration;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.StableHash;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Calls a library's functions on workers, with the rights of this node. Thread safe.
+public final class Workers {
+    /// For a call that moves no bytes.
+    public static final Duration QUESTION = Duration.ofSeconds(10);
+
+    private final NodeBridge node;
+
+    public Workers(NodeBridge node) {
+        this.node = node;
+    }
+
+    public NodeId self() {
+        return node.runtime().self().id();
+    }
+
+    /// The workers that take calls, perhaps including this node.
+    public List<NodeId> active() {
+        return in(NodeInfo.State.ACTIVE);
+    }
+
+    /// Whether a worker may be out of reach only for a moment.
+    public boolean isAnyConnecting() {
+        return !in(NodeInfo.State.CONNECTING).isEmpty();
+    }
+
+    private List<NodeId> in(NodeInfo.State state) {
+        return node.runtime().nodes().stream()
+                .filter(each -> each.runsCalls() && each.state() == state)
+                .map(NodeInfo::id)
+                .toList();
+    }
+
+    /// The active workers in an order of the value's own, so that all nodes look for it where it was put.
+    public List<NodeId> activeFor(String id) {
+        return active().stream()
+                .sorted(Comparator.comparingLong(each -> StableHash.of(each.name() + id)))
+                .toList();
+    }
+
+    public List<NodeId> othersFor(String id) {
+        NodeId self = self();
+        return activeFor(id).stream().filter(each -> !each.equals(self)).toList();
+    }
+
+    /// Starts one attempt, which fails at once if the worker is gone.
+    public <R> JoinHandle<R> ask(NodeId worker, Call<R> call) {
+        return node.spawnOwn(call.retrying(RetryPolicy.NEVER)
+                .on(Placement.onNode(worker).tolerating(Toleration.everything()).orReject()));
+    }
+
+    /// Asks all active workers at once.
+    public <R> Map<NodeId, Outcome<R>> askAll(Call<R> call) throws InterruptedException {
+        Map<NodeId, JoinHandle<R>> asked = new HashMap<>();
+        active().forEach(worker -> asked.put(worker, ask(worker, call.within(QUESTION))));
+        Map<NodeId, Outcome<R>> answers = new HashMap<>();
+        for (var each : asked.entrySet()) {
+            answers.put(each.getKey(), each.getValue().outcome());
+        }
+        return answers;
+    }
+}

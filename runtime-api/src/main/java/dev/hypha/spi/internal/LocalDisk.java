@@ -1,0 +1,53 @@
+package dev.hypha.spi.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The place for a worker's state that is too large for its memory.
+public final class LocalDisk {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalDisk.class);
+    private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs", "devtmpfs");
+    private static final Set<Path> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private LocalDisk() {}
+
+    /// The folder for jobs that name none: `java.io.tmpdir`, or `/var/tmp` if only that is on a disk. In many
+    /// containers and distributions, `/tmp` is memory.
+    public static Path defaultFolder() {
+        return choose(Path.of(System.getProperty("java.io.tmpdir")), Path.of("/var/tmp"), LocalDisk::isMemory);
+    }
+
+    static Path choose(Path temporary, Path other, Predicate<Path> isMemory) {
+        return isMemory.test(temporary) && Files.isWritable(other) && !isMemory.test(other) ? other : temporary;
+    }
+
+    /// Logs a warning, once for each folder, if its files are kept in memory.
+    public static void warnIfMemory(Path folder) {
+        if (isMemory(folder) && REPORTED.add(folder)) {
+            LOG.warn(
+                    "HYP-GRAPH-011 the state of a job goes to {}, which is memory and not a disk, so the node may be"
+                            + " killed for using too much; set the job's state.path to a folder on a disk",
+                    folder);
+        }
+    }
+
+    /// Whether a folder is on a file system in memory, or will be when it is created.
+    static boolean isMemory(Path folder) {
+        for (Path each = folder.toAbsolutePath(); each != null; each = each.getParent()) {
+            if (Files.exists(each)) {
+                try {
+                    return IN_MEMORY.contains(Files.getFileStore(each).type());
+                } catch (IOException e) {
+                    return false; // some containers do not list their mounts
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.hypha.spi.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AtomicFilesTest {
+    @TempDir
+    Path folder;
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void theContentIsFlushedBeforeItsNameAndSoAreNewFolders() throws IOException {
+        Path below = folder.resolve("a/b");
+        Path draft = Files.writeString(folder.resolve("draft"), "new");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            AtomicFiles.publish(draft, AtomicFiles.createFolders(below).resolve("file"));
+            AtomicFiles.createSecret(folder.resolve("key"), "secret");
+            recording.stop();
+            recording.dump(folder.resolve("events"));
+        }
+
+        assertEquals(
+                List.of(folder, folder.resolve("a"), draft, below, folder.resolve("key"), folder),
+                RecordingFile.readAllEvents(folder.resolve("events")).stream()
+                        .map(it -> Path.of(it.getString("path")))
+                        .toList());
+        assertEquals("new", Files.readString(below.resolve("file")));
+    }
+
+    @Test
+    void aFailedReplacementLeavesNoDraft() throws IOException {
+        Path taken = Files.createDirectories(folder.resolve("taken/full")).getParent();
+
+        assertThrows(IOException.class, () -> AtomicFiles.replace(taken, "new", AtomicFiles.USUAL));
+        assertEquals(List.of(taken), filesIn(folder));
+    }
+
+    @Test
+    void aSecretIsNeverReplaced() throws IOException {
+        Path key = folder.resolve("key");
+        AtomicFiles.createSecret(key, "first");
+
+        assertThrows(FileAlreadyExistsException.class, () -> AtomicFiles.createSecret(key, "second"));
+        assertEquals("first", Files.readString(key));
+    }
+
+    @Test
+    void aTreeIsDeletedWithoutWhatItLinksTo() throws IOException {
+        Path kept = Files.createDirectories(folder.resolve("foreign/kept"));
+        Files.createSymbolicLink(
+                Files.createDirectories(folder.resolve("own/deep")).resolve("link"), kept.getParent());
+
+        NodeFolder.deleteTree(folder.resolve("own"));
+        NodeFolder.deleteTree(folder.resolve("own"));
+
+        assertEquals(List.of(kept.getParent()), filesIn(folder));
+        assertTrue(Files.exists(kept));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.ProcessorQueue;
+import dev.hypha.core.internal.scheduling.Ticket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the calls of a node that compute, by the states of their threads. Runs on the thread of the timers.
+final class ComputingSearch {
+    /// If more time has passed since the last search, the whole JVM has probably stood still.
+    private static final long PERIOD_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+
+    /// A node with more calls is searched less often than every tick.
+    private static final int CALLS_PER_TICK = 4_096;
+
+    private static final int SKIPPED_TICKS_MAX = 10;
+
+    private final NodeParts node;
+    private final AtomicInteger delegations = new AtomicInteger();
+    private final Found nothing = new Found(0, 0);
+    private long number;
+    private long lastNanos = System.nanoTime();
+    private int skippedTicks;
+    private int visited;
+
+    ComputingSearch(NodeParts node) {
+        this.node = node;
+    }
+
+    /// Counts a call that may compute although no virtual thread runs.
+    ///
+    /// @return ends that
+    Runnable countDelegation() {
+        delegations.incrementAndGet();
+        return delegations::decrementAndGet;
+    }
+
+    Found next() {
+        if (skippedTicks < Math.min(visited / CALLS_PER_TICK, SKIPPED_TICKS_MAX)) {
+            skippedTicks++;
+            return nothing;
+        }
+        long now = System.nanoTime();
+        long nanos = Math.min(now - lastNanos, (skippedTicks + 1) * PERIOD_MAX_NANOS);
+        lastNanos = now;
+        skippedTicks = 0;
+        number++;
+        if (delegations.get() == 0 && (node.executions().gate().running() == 0 || areManyAndAllWait())) {
+            return nothing;
+        }
+        Found found = new Found(number, nanos);
+        visited = 0;
+        node.executions().forEachAdmitted(each -> {
+            visited++;
+            found.visit(each);
+        });
+        return found;
+    }
+
+    private boolean areManyAndAllWait() {
+        return visited > CALLS_PER_TICK / 16
+                && JvmReadings.OF_THIS_JVM.scheduler().getMountedVirtualThreadCount() == 0;
+    }
+
+    /// The result of one search.
+    static final class Found {
+        private final long number;
+        private final long nanos;
+        private final Map<FunctionProfile, Counts> withoutTicket = new HashMap<>();
+        private final List<Execution> seenOnce = new ArrayList<>();
+        private final List<Execution> seenTwice = new ArrayList<>();
+
+        private static final class Counts {
+            int computing;
+            int begun;
+        }
+
+        private Found(long number, long nanos) {
+            this.number = number;
+            this.nanos = nanos;
+        }
+
+        private void visit(Execution call) {
+            if (!call.isInFunction() || call.has(Lifecycle.INLINE)) {
+                return;
+            }
+            @Nullable Ticket<Execution> ticket = call.ticket;
+            if (ticket != null && ticket.isActive()) {
+                return; // the queue samples it
+            }
+            boolean computes = call.isComputing();
+            if (ticket == null) {
+                Counts counts = withoutTicket.computeIfAbsent(call.profile(), _ -> new Counts());
+                counts.begun++;
+                counts.computing += computes ? 1 : 0;
+            }
+            if (computes) {
+                (call.seenComputing ? seenTwice : seenOnce).add(call);
+            }
+            call.seenComputing = computes;
+            call.seenWaiting |= !computes;
+        }
+
+        boolean isEmpty() {
+            return seenOnce.isEmpty() && seenTwice.isEmpty();
+        }
+
+        /// The time since the search before.
+        long nanos() {
+            return nanos;
+        }
+
+        void teach(ProcessorQueue<?> queue) {
+            withoutTicket.forEach((function, counts) -> {
+                if (counts.computing > 0) {
+                    ProcessorQueue.Seen seen = new ProcessorQueue.Seen(counts.computing, counts.begun);
+                    queue.sampleUnlimited(function, number, nanos, seen, seenOnce.size() + seenTwice.size());
+                }
+            });
+        }
+
+        /// The calls that count towards the processors. A single sample can also hit a very quick call.
+        List<Execution> toWatch() {
+            List<Execution> all = new ArrayList<>(seenTwice);
+            seenOnce.stream().filter(each -> each.ticket != null).forEach(all::add);
+            return all;
+        }
+    }
+}

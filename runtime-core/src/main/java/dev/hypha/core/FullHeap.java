@@ -1,0 +1,75 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.ProcessorQueue;
+import dev.hypha.spi.internal.NodeLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/// Halves the number of calls that run at once when the heap was full. That holds for all functions that ran, because
+/// the error hits any thread. Used under the lock of the [Processors].
+final class FullHeap {
+    private static final Logger LOG = NodeLog.of(FullHeap.class);
+    private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final NodeParts node;
+    private long silentUntilNanos = System.nanoTime();
+
+    FullHeap(NodeParts node) {
+        this.node = node;
+    }
+
+    static boolean isCauseOf(Failure failure) {
+        return failure instanceof Failure.Threw threw && isOrCaused(threw.thrown());
+    }
+
+    private static boolean isOrCaused(ThrowableData thrown) {
+        return (thrown.isA("java.lang.OutOfMemoryError")
+                        && (thrown.headline().contains("Java heap space")
+                                || thrown.headline().contains("GC overhead")))
+                || thrown.cause().filter(FullHeap::isOrCaused).isPresent();
+    }
+
+    /// @param counting lets the queue count a call that runs
+    void halve(Execution failed, ProcessorQueue<Execution> queue, Consumer<Execution> counting, long now) {
+        if (failed.has(Lifecycle.SAW_FULL_HEAP)) {
+            return; // the limits are already halved for the calls that ran with this one
+        }
+        List<Execution> running = new ArrayList<>();
+        node.executions().forEachAdmitted(each -> {
+            if ((each.isInFunction() || each.equals(failed))
+                    && !each.isBlocked()
+                    && !each.profile().isBackground()) {
+                running.add(each);
+            }
+        });
+        if (running.size() <= 1) {
+            return; // fewer calls would not have helped
+        }
+        running.forEach(counting);
+        Map<FunctionProfile, List<Execution>> functions =
+                running.stream().collect(Collectors.groupingBy(Execution::profile));
+        running.forEach(each -> each.setBits(Lifecycle.SAW_FULL_HEAP));
+        Map<String, Integer> limits = new TreeMap<>();
+        functions.forEach((function, calls) -> limits.put(
+                calls.getFirst().function().name(),
+                queue.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
+        if (now - silentUntilNanos >= 0) {
+            silentUntilNanos = now + WARNING_PAUSE_NANOS;
+            LOG.warn(
+                    "HYP-RUN-015 the heap of node {} was full while {} calls ran; for now it runs at most these at once:"
+                            + " {}. Declare the memory that a call needs, or give the node more",
+                    node.id(),
+                    running.size(),
+                    limits);
+        }
+    }
+}

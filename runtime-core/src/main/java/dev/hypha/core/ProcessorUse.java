@@ -1,0 +1,24 @@
+package dev.hypha.core;
+
+import java.util.Optional;
+
+/// Whether a call uses a processor at one moment. Calls that wait for a slot, for resources or for a node have none of
+/// these states.
+public enum ProcessorUse {
+    /// Its function computes.
+    COMPUTES,
+    /// Its function has begun, and waits: for input, a lock, a timer or other calls.
+    WAITS_BY_ITSELF,
+    /// Its function has not begun, because other calls have the node's processors.
+    WAITS_FOR_PROCESSOR;
+
+    static Optional<ProcessorUse> of(Execution execution) {
+        if (execution.has(Lifecycle.AWAITS_PROCESSOR)) {
+            return Optional.of(WAITS_FOR_PROCESSOR);
+        }
+        if (!execution.isStarted()) {
+            return Optional.empty();
+        }
+        return Optional.of(!execution.isBlocked() && execution.isComputing() ? COMPUTES : WAITS_BY_ITSELF);
+    }
+}

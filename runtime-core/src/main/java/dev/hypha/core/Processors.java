@@ -1,0 +1,345 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.scheduling.FunctionProfile;
+import dev.hypha.core.internal.scheduling.ProcessorQueue;
+import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.internal.ErrorGuard;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The processors of a node: connects its calls, its clock and its [Carriers] to a [ProcessorQueue]. Thread-safe.
+///
+/// A call asks here on its own thread, just before its function would begin. So the calls that were already scheduled
+/// when their function was found to compute are queued too. The thread then ends, and the call lends out its slot.
+final class Processors {
+    private static final long EARLY_SAMPLE_MILLIS = 2;
+
+    /// More calls than this compute only if they began before the node knew it. They get carriers in steps.
+    private static final int CARRIERS_PER_PROCESSOR_MAX = 4;
+
+    private final NodeParts node;
+    private final int count;
+    private final ProcessorEffects effects;
+    private final ProcessorQueue<Execution> queue;
+    private final ComputingSearch search;
+    private final StuckWatch stuck;
+    private final FullHeap heap;
+
+    private boolean isSampleScheduled;
+    private boolean closed;
+    private int carriers;
+    private int computing;
+
+    Processors(NodeParts node, Map<String, Long> resources) {
+        this.node = node;
+        int set = declaredIn(resources);
+        this.count = set > 0 ? set : Runtime.getRuntime().availableProcessors();
+        this.effects = new ProcessorEffects(node);
+        this.queue = new ProcessorQueue<>(count, effects);
+        this.search = new ComputingSearch(node);
+        this.stuck = new StuckWatch(node, count);
+        this.heap = new FullHeap(node);
+    }
+
+    /// The number of processors among some resources, or 0.
+    static int declaredIn(Map<String, Long> resources) {
+        return resources.isEmpty()
+                ? 0
+                : (int) Math.min(resources.getOrDefault(NeedResources.PROCESSORS, 0L), Short.MAX_VALUE);
+    }
+
+    /// Changes the queue, and performs what follows from it.
+    ///
+    /// @param step receives the time; it is repeated if there was no memory
+    private void change(LongConsumer step) {
+        synchronized (this) { // also while it waits for memory, so that no other thread sees half a step
+            ErrorGuard.untilMemory(() -> {
+                long now = System.nanoTime();
+                step.accept(now);
+                queue.advance(now);
+                reportToCarriers();
+                if (!isSampleScheduled && queue.needsSampleSoon()) {
+                    var unusedTimer = node.timers().afterMillis(EARLY_SAMPLE_MILLIS, this::sampleEarly);
+                    isSampleScheduled = true;
+                }
+            });
+        }
+        effects.perform();
+    }
+
+    private void reportToCarriers() {
+        int now = closed ? 0 : queue.computing();
+        if (now != computing) {
+            int needed = Math.min(
+                    now, CARRIERS_PER_PROCESSOR_MAX * count + stuck.abandoned().size());
+            Carriers.change(needed - carriers, now - computing);
+            carriers = needed;
+            computing = now;
+        }
+    }
+
+    // ---- the events of a call
+
+    /// Decides whether the function of a call begins on this thread, which holds its slot.
+    ///
+    /// @return false if the call waits, and is started again later
+    /// @throws CallRefusedException if it does not want to wait
+    boolean admits(Execution call) {
+        if (call.ticket != null || call.has(Lifecycle.INLINE | Lifecycle.UNGATED | Lifecycle.ANY_STOPPED)) {
+            return true;
+        }
+        FunctionProfile function = call.profile();
+        if (!function.isLimited() && call.declaredProcessors() == 0) {
+            function.countCall();
+            return true;
+        }
+        Request request = new Request(call, new Ticket<>(call, function, call.terms()));
+        change(request);
+        if (request.lendsSlot) {
+            node.executions().gate().leave();
+        }
+        if (request.entry == Gate.Entry.FULL) {
+            throw new CallRefusedException(node.full());
+        }
+        if (request.entry == Gate.Entry.WAIT) {
+            Executions.checkWaiting(call);
+        }
+        return request.entry == Gate.Entry.RUN;
+    }
+
+    /// The request of a call for a processor, and its result.
+    private final class Request implements LongConsumer {
+        private final Execution call;
+        private final Ticket<Execution> ticket;
+        private Gate.@Nullable Entry entry;
+        private boolean lendsSlot;
+
+        Request(Execution call, Ticket<Execution> ticket) {
+            this.call = call;
+            this.ticket = ticket;
+        }
+
+        @Override
+        public void accept(long now) {
+            if (entry != null) {
+                return;
+            }
+            call.ticket = ticket;
+            if (queue.tryStart(ticket, now)) {
+                call.clearBits(Lifecycle.AWAITS_PROCESSOR); // if this step is repeated
+                entry = Gate.Entry.RUN;
+            } else if (call.demands().rejecting() && call.declaredProcessors() > 0) {
+                entry = Gate.Entry.FULL;
+            } else {
+                call.setBits(Lifecycle.AWAITS_PROCESSOR); // first, as another thread may perform the effects at once
+                queue.enqueue(ticket, now);
+                lendsSlot = node.executions().setAside(call);
+                entry = Gate.Entry.WAIT;
+            }
+        }
+    }
+
+    /// Records that the caller of a waiting call consents to its start.
+    void consented(Execution call) {
+        change(now -> {
+            @Nullable Ticket<Execution> ticket = call.ticket;
+            if (ticket != null) {
+                queue.consented(ticket, now);
+            }
+        });
+    }
+
+    /// Whether a call has asked for a processor, and its caller takes it for started.
+    synchronized boolean hasConsent(Execution call) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        return ticket != null && (queue.hasConsent(ticket) || !call.has(Lifecycle.WAIT_TOLD));
+    }
+
+    /// Removes a waiting call.
+    ///
+    /// @return true if the call still waited; the caller of this method must then end it
+    boolean remove(Execution call) {
+        synchronized (this) {
+            if (!call.has(Lifecycle.AWAITS_PROCESSOR)) {
+                return false;
+            }
+            drop(call, System.nanoTime());
+            call.clearBits(Lifecycle.AWAITS_PROCESSOR);
+        }
+        node.executions().gate().endAside();
+        leave(call);
+        return true;
+    }
+
+    /// Frees the processor of a call whose function has returned.
+    ///
+    /// @return whether many short calls of its batch wait. The next one then starts only at [#leave], when the
+    ///     carrier of this one is free for it
+    boolean ended(Execution call) {
+        synchronized (this) {
+            @Nullable Ticket<Execution> ticket = call.ticket;
+            drop(call, System.nanoTime());
+            if (ticket != null && queue.manyFollow(ticket)) {
+                return true;
+            }
+        }
+        leave(call);
+        return false;
+    }
+
+    /// Passes the processor of a call on.
+    void leave(Execution call) {
+        synchronized (this) {
+            drop(call, System.nanoTime()); // needs no memory, unlike the rest
+        }
+        try {
+            change(_ -> {});
+        } catch (OutOfMemoryError e) {
+            // the next tick starts the next call
+        }
+    }
+
+    private void drop(Execution call, long now) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket != null) {
+            queue.leave(ticket, now);
+            call.ticket = null;
+        }
+    }
+
+    /// Keeps counting a call whose function has not stopped.
+    void abandoned(Execution call) {
+        change(now -> {
+            watch(call, now, now);
+            @Nullable Ticket<Execution> ticket = call.ticket;
+            if (ticket != null) {
+                queue.abandon(ticket, now);
+            }
+        });
+    }
+
+    /// Lets the queue sample a call whose function runs.
+    private void watch(Execution call, long since, long now) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        if (ticket == null) {
+            ticket = new Ticket<>(call, call.profile(), call.terms());
+            call.ticket = ticket;
+            if (!call.isInFunction()) { // read after the write, so that this thread or the call's returns the ticket
+                call.ticket = null;
+                return;
+            }
+            ticket.began(now - TimeUnit.MILLISECONDS.toNanos(call.runMillis()), call.seenWaiting);
+        }
+        queue.watch(ticket, since);
+    }
+
+    /// Records that a call hands its work to another thread, which libraries do only for work that computes.
+    ///
+    /// @return ends that
+    synchronized Runnable countDelegation(FunctionProfile function) {
+        function.expectComputing();
+        return search.countDelegation();
+    }
+
+    /// Lowers the number of calls that run at once, because one has found the heap full.
+    void heapWasFull(Execution failed) {
+        change(now -> heap.halve(failed, queue, each -> watch(each, now, now), now));
+    }
+
+    void forget(CalleeSession closedSession) {
+        change(_ -> queue.forget(closedSession));
+    }
+
+    synchronized void close() {
+        closed = true;
+        reportToCarriers();
+    }
+
+    // ---- samples, on the thread of the timers
+
+    void tick() {
+        ComputingSearch.Found found = search.next();
+        if (found.isEmpty() && isIdle()) {
+            stuck.look(List.of());
+            return;
+        }
+        change(now -> {
+            found.teach(queue);
+            found.toWatch().forEach(each -> watch(each, now - found.nanos(), now));
+            queue.sample(Execution::activity, now);
+            queue.raiseHeapLimits(JvmReadings.OF_THIS_JVM.heapHasRoom(), now);
+        });
+        stuck.look(abandonedNow());
+    }
+
+    private void sampleEarly() {
+        change(now -> {
+            isSampleScheduled = false;
+            queue.sample(Execution::activity, now);
+        });
+    }
+
+    private synchronized boolean isIdle() {
+        return queue.isIdle();
+    }
+
+    private synchronized List<Execution> abandonedNow() {
+        return queue.abandoned();
+    }
+
+    // ---- reading
+
+    int count() {
+        return count;
+    }
+
+    /// The number of calls that compute for long enough to be noticed, without abandoned ones.
+    synchronized int computing() {
+        return Math.max(0, queue.computing() - queue.abandoned().size());
+    }
+
+    /// The number of calls that wait for a processor.
+    int waiting() {
+        return node.executions().gate().aside();
+    }
+
+    synchronized List<Execution> waitingCalls() {
+        return queue.waiting();
+    }
+
+    /// The estimated processor time of the waiting calls.
+    synchronized Duration waitingWork() {
+        return Duration.ofNanos(queue.waitingWork(System.nanoTime()));
+    }
+
+    /// The abandoned calls that still compute.
+    List<Execution> abandoned() {
+        return stuck.abandoned();
+    }
+
+    /// Whether abandoned calls hold all processors.
+    boolean isStuck() {
+        return stuck.isStuck();
+    }
+
+    /// How many calls of its function may run since the heap was full, if a call waits for that reason.
+    synchronized OptionalInt heapLimit(Execution call) {
+        return call.has(Lifecycle.AWAITS_PROCESSOR) ? queue.reachedHeapLimit(call.profile()) : OptionalInt.empty();
+    }
+
+    /// How many stored calls of a function the node should start now.
+    int roomToPull(FunctionProfile function, int declared) {
+        if (!function.isLimited() && declared == 0) {
+            return Integer.MAX_VALUE;
+        }
+        synchronized (this) {
+            return queue.roomToPull(function, declared, System.nanoTime());
+        }
+    }
+}

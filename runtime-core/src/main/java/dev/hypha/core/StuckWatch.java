@@ -1,0 +1,70 @@
+package dev.hypha.core;
+
+import dev.hypha.spi.internal.NodeLog;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/// Finds that abandoned calls hold all processors of a node, and reports that to its log and to its callers. Runs on
+/// the thread of the timers.
+final class StuckWatch {
+    private static final Logger LOG = NodeLog.of(StuckWatch.class);
+
+    /// The state changes when this many more ticks speak against it than for it. A call may write a log line at times.
+    private static final int TICKS_TO_CHANGE = 25;
+
+    private final NodeParts node;
+    private final int processors;
+    private volatile List<Execution> abandoned = List.of();
+    private volatile boolean stuck;
+    private int ticksAgainst;
+
+    StuckWatch(NodeParts node, int processors) {
+        this.node = node;
+        this.processors = processors;
+    }
+
+    /// @param computing the abandoned calls that compute now
+    void look(List<Execution> computing) {
+        int held = 0;
+        for (Execution each : computing) {
+            held += Math.max(1, each.declaredProcessors());
+        }
+        boolean holdAll = held >= processors;
+        if (holdAll || !stuck) {
+            abandoned = computing;
+        }
+        ticksAgainst = Math.max(0, ticksAgainst + (holdAll == stuck ? -1 : 1));
+        if (ticksAgainst >= TICKS_TO_CHANGE) {
+            ticksAgainst = 0;
+            stuck = holdAll;
+            node.peers().changed();
+            node.executions().tellStuck();
+            log();
+        }
+    }
+
+    private void log() {
+        if (!stuck) {
+            LOG.info("node {} has its processors back: abandoned calls have ended", node.id());
+            return;
+        }
+        LOG.warn(
+                "HYP-RUN-014 abandoned calls hold all {} processors of node {}: {}. It is not ready, and callers avoid it."
+                        + " Restart it; and let these functions stop when they are cancelled",
+                processors,
+                node.id(),
+                abandoned.stream()
+                        .collect(Collectors.groupingBy(
+                                each -> each.function().name(), TreeMap::new, Collectors.counting())));
+    }
+
+    List<Execution> abandoned() {
+        return abandoned;
+    }
+
+    boolean isStuck() {
+        return stuck;
+    }
+}

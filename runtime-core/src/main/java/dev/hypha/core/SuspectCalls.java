@@ -1,0 +1,103 @@
+package dev.hypha.core;
+
+import dev.hypha.NodeId;
+import dev.hypha.core.internal.scheduling.SuspectGroup;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Places calls apart that have lost a node together, if the next lost node would end them as `Poisoned`. Then it ends
+/// only the call that is the cause. [SuspectGroup] has the rule. Thread-safe.
+final class SuspectCalls {
+    static final long PERIOD_MILLIS = 500;
+
+    private final NodeParts node;
+
+    /// By the node that the calls have lost last.
+    private final Map<NodeId, Group> groups = new HashMap<>();
+
+    private final Map<SpawnedCall<?>, Place> places = new HashMap<>();
+
+    private static final class Group {
+        final SuspectGroup<NodeId> nodes = new SuspectGroup<>(System.nanoTime());
+        final SequencedSet<SpawnedCall<?>> waiting = new LinkedHashSet<>();
+        boolean wasEmpty;
+    }
+
+    private record Place(Group group, NodeId node) {}
+
+    SuspectCalls(NodeParts node) {
+        this.node = node;
+    }
+
+    static boolean isSuspect(SpawnedCall<?> call) {
+        return call.known().lostNodes().size() >= RetryDecision.LOST_NODES_MAX - 1;
+    }
+
+    /// Chooses a node for a suspect call. One that has used half of its time does not wait any longer.
+    ///
+    /// @param choosing chooses a node apart from the given ones, or returns null
+    /// @return null if the call has to wait
+    synchronized @Nullable Destination place(
+            SpawnedCall<?> call, Function<Set<NodeId>, @Nullable Destination> choosing) {
+        long now = System.nanoTime();
+        Group group = groupOf(call);
+        SpawnExtras more = call.known();
+        unplace(call);
+        @Nullable Destination chosen = choosing.apply(group.nodes.occupied(now));
+        if (chosen == null
+                && more.deadlineNanos != 0
+                && more.deadlineNanos - now < Handle.saturatedNanos(more.timeout) / 2) {
+            chosen = choosing.apply(Set.of());
+        }
+        if (chosen != null && !call.isDone()) {
+            places.put(call, new Place(group, chosen.info().id()));
+            group.nodes.placed(chosen.info().id());
+        }
+        return chosen;
+    }
+
+    private Group groupOf(SpawnedCall<?> call) {
+        Group group = groups.computeIfAbsent(call.known().lostNodes().getLast(), _ -> new Group());
+        group.wasEmpty = false;
+        return group;
+    }
+
+    /// Keeps a pending call until another one of its group has ended, or until the next period.
+    synchronized void await(SpawnedCall<?> call) {
+        groupOf(call).waiting.add(call);
+    }
+
+    /// Frees the node of a call whose attempt has ended.
+    void ended(SpawnedCall<?> call) {
+        if (isSuspect(call)) {
+            unplace(call);
+        }
+    }
+
+    private synchronized void unplace(SpawnedCall<?> call) {
+        @Nullable Place place = places.remove(call);
+        if (place != null) {
+            place.group.nodes.ended(place.node);
+            if (!place.group.waiting.isEmpty()) {
+                node.dispatcher().dispatchElsewhere(place.group.waiting.removeFirst());
+            }
+        }
+    }
+
+    /// Lets the waiting calls try again, as nodes may have joined, and time has passed.
+    synchronized void look() {
+        groups.values().removeIf(each -> each.wasEmpty);
+        for (Group each : groups.values()) {
+            each.wasEmpty = each.waiting.isEmpty() && each.nodes.isEmpty();
+            while (!each.waiting.isEmpty()) {
+                node.dispatcher().dispatchElsewhere(each.waiting.getFirst());
+                each.waiting.removeFirst();
+            }
+        }
+    }
+}

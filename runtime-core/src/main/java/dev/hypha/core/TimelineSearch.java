@@ -1,0 +1,90 @@
+package dev.hypha.core;
+
+import dev.hypha.TaskId;
+import dev.hypha.core.NodeTimeline.Run;
+import dev.hypha.spi.OutcomeKind;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Makes one [NodeTimeline] from the calls and the history of a node.
+final class TimelineSearch {
+    /// Long runs show most of a node's busy time, and all stragglers.
+    private static final Comparator<Run> PREFERRED =
+            Comparator.comparing((Run run) -> run.use().isEmpty()).thenComparing(Run::ran, Comparator.reverseOrder());
+
+    private final NodeParts node;
+    private final TimelineQuery query;
+    private final Map<Attempt, Run> runs = new HashMap<>();
+    private int queued;
+
+    private record Attempt(TaskId id, int number) {}
+
+    TimelineSearch(NodeParts node, TimelineQuery query) {
+        this.node = node;
+        this.query = query;
+    }
+
+    NodeTimeline find() {
+        // In this order, an attempt that ends meanwhile is not missed, and appears in its latest state.
+        node.executions().all().stream().filter(this::selects).forEach(this::addLive);
+        node.history().forEachRun(query, node.clock(), this::addEnded);
+        node.executions().processors().abandoned().stream()
+                .filter(this::selects)
+                .forEach(each -> add(each, ProcessorUse.COMPUTES));
+
+        List<Run> all = runs.values().stream().sorted(PREFERRED).toList();
+        return new NodeTimeline(
+                ProcessorLoad.of(node.executions(), this::selects),
+                queued,
+                all.stream()
+                        .limit(query.limit())
+                        .sorted(Comparator.comparing(Run::startedAgo).reversed().thenComparing(Run::ran))
+                        .toList(),
+                Stream.concat(
+                                all.stream().skip(query.limit()).map(Run::endedAgo),
+                                node.history().completeFor(query).stream())
+                        .min(Comparator.naturalOrder()));
+    }
+
+    /// Hypha's own calls last as long as their jobs, so they count only while they use a processor.
+    private boolean selects(Execution call) {
+        String function = call.function().name();
+        return call.isListed()
+                && query.matches(function, call.caller())
+                && (!FunctionInfo.isInternal(function) || call.isComputing());
+    }
+
+    private void addLive(Execution call) {
+        if (call.isStarted()) {
+            ProcessorUse.of(call).ifPresent(use -> add(call, use));
+        } else {
+            queued++;
+        }
+    }
+
+    private void add(Execution call, ProcessorUse use) {
+        Attempt attempt = new Attempt(call.id(), call.attempt());
+        Duration ran = Duration.ofMillis(call.runMillis());
+        Optional<OutcomeKind> outcome = Optional.ofNullable(runs.get(attempt)).flatMap(Run::outcome);
+        runs.put(attempt, new Run(call.id(), call.function().name(), call.name(), ran, ran, outcome, Optional.of(use)));
+    }
+
+    private void addEnded(EndedTask task, Duration ago) {
+        Duration ran = task.times().age().minus(task.times().queued());
+        runs.put(
+                new Attempt(task.id(), task.attempt()),
+                new Run(
+                        task.id(),
+                        task.function(),
+                        task.name(),
+                        ago.plus(ran),
+                        ran,
+                        Optional.of(task.ending().kind()),
+                        Optional.empty()));
+    }
+}

@@ -1,0 +1,202 @@
+package dev.hypha.core.internal.scheduling;
+
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/// What one node has learned about the processor time of a function's calls, which is called their work.
+///
+/// Calls of a function that is not [#isLimited] start without a [Ticket], and only samples show that they compute. From
+/// then on each call is measured, until a row of them was light. Only [#isLimited] and [#countCall] are thread-safe.
+public final class FunctionProfile {
+    /// A call with less work is short.
+    static final long SHORT_NANOS = MILLISECONDS.toNanos(20);
+
+    /// With less work, a queue would cost more than it gains.
+    static final long WORK_MIN_NANOS = MICROSECONDS.toNanos(200);
+
+    /// The same for a call that mostly waits, as it keeps its processor until the next sample.
+    private static final long WORK_BESIDE_WAITS_MIN_NANOS = MILLISECONDS.toNanos(5);
+
+    private static final int LIGHT_ROW = 16;
+
+    /// The first calls load classes, so the quickest of this many counts.
+    private static final int FIRST_ROUNDS = 3;
+
+    private static final int AVERAGED_CALLS = 8;
+    private static final int MEAN_CALLS_MAX = 128;
+    private static final int SAMPLES_IN_ROW_MAX = 25;
+
+    final HeapLimit heap = new HeapLimit();
+
+    // Kept by the ProcessorQueue.
+    int load;
+    int holdingHeap;
+    int waiting;
+    int exempt;
+    long lastStart;
+
+    private final boolean background;
+    private final LongAdder calls = new LongAdder();
+    private volatile boolean computes;
+
+    private long work;
+    private long workAfterWait;
+    private int rounds;
+    private long roundEnd;
+    private int lightRow;
+    private long meanWork;
+    private int meanCalls;
+
+    /// The part of the calls that still compute at their first sample.
+    private double stillComputing = 1;
+
+    private long lastSample = Long.MIN_VALUE;
+    private int samplesInRow;
+    private long sampledWork;
+    private long callsBeforeRow;
+
+    /// @param background whether its calls never wait for a processor, as those of Hypha's libraries, which need each
+    ///     other
+    public FunctionProfile(boolean background) {
+        this.background = background;
+    }
+
+    /// Whether its calls must ask the [ProcessorQueue].
+    public boolean isLimited() {
+        return computes || heap.isSet();
+    }
+
+    /// Counts a call that begins without a ticket.
+    public void countCall() {
+        calls.increment();
+    }
+
+    /// Assumes that the function computes, unless its calls have shown something else.
+    public void expectComputing() {
+        if (rounds == 0) {
+            foundComputing();
+        }
+    }
+
+    /// Takes a sample in which calls without a ticket computed. This also finds calls that are too short to be seen
+    /// twice.
+    ///
+    /// @param number counts all samples of the node
+    /// @param nanos the processor time of these calls since the last sample
+    void sampled(long number, long nanos, int computing, int begun) {
+        if (number != lastSample + 1 || samplesInRow == SAMPLES_IN_ROW_MAX) {
+            samplesInRow = 0;
+            sampledWork = 0;
+            callsBeforeRow = calls.sum();
+        }
+        lastSample = number;
+        if (samplesInRow++ == 0 || computes) {
+            return;
+        }
+        sampledWork += nanos;
+        long each = sampledWork / (calls.sum() - callsBeforeRow + begun);
+        if (!isLight(each, 2 * computing < begun)) {
+            if (rounds == 0 && calls.sum() - begun >= LIGHT_ROW) { // it has been quick until now
+                rounds = FIRST_ROUNDS;
+                work = Math.min(each, SHORT_NANOS / 2);
+            }
+            foundComputing();
+        }
+    }
+
+    private static boolean isLight(long nanos, boolean mostlyWaits) {
+        return nanos < (mostlyWaits ? WORK_BESIDE_WAITS_MIN_NANOS : WORK_MIN_NANOS);
+    }
+
+    void foundComputing() {
+        lightRow = 0;
+        computes = !background;
+    }
+
+    void firstSample(boolean computing) {
+        stillComputing += ((computing ? 1 : 0) - stillComputing) / AVERAGED_CALLS;
+    }
+
+    /// Learns from a call that waits for the first time, because it may not end for days.
+    void beginsToWait(long used) {
+        if (isLight(used + workAfterWait, true)) {
+            light(used);
+        }
+    }
+
+    void ended(long used, long usedAfterWait, long began, long now) {
+        meanCalls = Math.min(meanCalls + 1, MEAN_CALLS_MAX);
+        meanWork += (used - meanWork) / meanCalls;
+        if (rounds >= FIRST_ROUNDS) {
+            work += (used - work) / AVERAGED_CALLS;
+            workAfterWait += (usedAfterWait - workAfterWait) / AVERAGED_CALLS;
+        } else if (rounds == 0 || began - roundEnd >= 0) {
+            work = rounds == 0 ? used : Math.min(work, used);
+            workAfterWait = Math.min(work, usedAfterWait);
+            roundEnd = now;
+            rounds++;
+        }
+        if (isLight(used, 2 * used < now - began)) {
+            light(used);
+        } else {
+            lightRow = 0;
+        }
+    }
+
+    private void light(long used) {
+        if (++lightRow == LIGHT_ROW) {
+            computes = false;
+            work = used;
+            workAfterWait = 0;
+            meanCalls = 0;
+            rounds = FIRST_ROUNDS;
+        }
+    }
+
+    public boolean isBackground() {
+        return background;
+    }
+
+    /// The usual work of a call; 0 before one has ended.
+    long work() {
+        return work;
+    }
+
+    /// The part of that work which a call does after it has waited, but at most the time of that wait.
+    long workAfterWait() {
+        return workAfterWait;
+    }
+
+    /// The mean work of many calls, which is steady enough to scale a cluster by.
+    ///
+    /// @param running the least work of the calls that run; it counts as one more call if it is above the mean
+    long meanWork(long running) {
+        return meanWork + Math.max(0, running - meanWork) / (meanCalls + 1);
+    }
+
+    /// The work in a time at whose end no sample was taken.
+    long likelyWork(long nanos) {
+        return (long) (nanos * stillComputing);
+    }
+
+    boolean isShort() {
+        return !computes || (rounds > 0 && work < SHORT_NANOS);
+    }
+
+    /// Whether more than its first calls were long.
+    boolean isSurelyLong() {
+        return rounds >= FIRST_ROUNDS && !isShort();
+    }
+
+    /// Whether its calls are likely to free their processors before they end.
+    boolean oftenWaits() {
+        return stillComputing < 0.9;
+    }
+
+    /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.
+    int newWeight() {
+        return !computes ? Ticket.PROCESSOR / 4 : isShort() && oftenWaits() ? Ticket.PROCESSOR / 2 : Ticket.PROCESSOR;
+    }
+}

@@ -1,0 +1,341 @@
+package dev.hypha.core.internal.scheduling;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Lets about as many calls compute on a node as it has processors, and queues the others. Not thread-safe.
+///
+/// A call of a limited function asks with [#tryStart], and else waits by [#enqueue]. Once it runs, each [#sample] finds
+/// whether it still uses its processor. A call that started without asking gets its ticket by [#watch] when it is found
+/// to compute. Each ticket ends with [#leave]. After any of these, [#advance] starts the calls whose turn has come.
+///
+/// Each method may be repeated after an `OutOfMemoryError`.
+///
+/// @param <C> the type that represents calls
+public final class ProcessorQueue<C> {
+    /// A caller that does not consent in this time loses its turns until it answers.
+    private static final long ANSWER_NANOS = MILLISECONDS.toNanos(500);
+
+    private final int processors;
+    private final Effects<C> effects;
+    private final WaitingLines<C> lines = new WaitingLines<>();
+    private final RunningLoad load;
+    private final Consents<C> consents;
+    private final Exemptions exemptions;
+
+    /// The calls that are sampled. One that only waits is left out until it is found to compute again.
+    private final Set<Ticket<C>> watched = new LinkedHashSet<>();
+
+    private final Set<Object> silentCallers = new HashSet<>();
+    private final Set<FunctionProfile> heapLimited = new LinkedHashSet<>();
+
+    public ProcessorQueue(int processors, Effects<C> effects) {
+        this.processors = processors;
+        this.effects = effects;
+        this.load = new RunningLoad(processors);
+        this.consents = new Consents<>(processors, effects);
+        this.exemptions = new Exemptions(processors, load);
+    }
+
+    // ---- the events of a call
+
+    /// Gives a new call a processor, if it need not wait.
+    public boolean tryStart(Ticket<C> ticket, long now) {
+        boolean passes = load.letsPass(ticket);
+        if (!fitsHeap(ticket.function)
+                || !(passes || (!ticket.isShort() && load.roomForLong(ticket.weight()) > 0 && nextLong() == null))) {
+            return false;
+        }
+        grant(ticket, passes, now);
+        ticket.state = Ticket.State.RUNNING;
+        return true;
+    }
+
+    public void enqueue(Ticket<C> ticket, long now) {
+        if (!ticket.isInLine) {
+            lines.add(ticket);
+        }
+        consents.arrived(ticket, now);
+    }
+
+    /// Records the answer to [Effects#ask].
+    public void consented(Ticket<C> ticket, long now) {
+        silentCallers.remove(ticket.terms.caller());
+        consents.received(ticket, now);
+        if (ticket.state == Ticket.State.GRANTED) {
+            load.count(ticket);
+            startOrAsk(ticket, now);
+        }
+    }
+
+    /// Samples a call that has begun, from now on.
+    ///
+    /// @param since from when its next sample counts
+    public void watch(Ticket<C> ticket, long since) {
+        if (ticket.state == Ticket.State.WAITING) {
+            ticket.state = Ticket.State.RUNNING;
+            ticket.granted = since;
+            exemptions.started(ticket, true, since);
+        }
+        if (ticket.state == Ticket.State.RUNNING && watched.add(ticket)) {
+            ticket.watchFrom(since);
+            load.count(ticket);
+        }
+    }
+
+    /// Keeps counting a call that has an outcome, but whose function has not returned.
+    public void abandon(Ticket<C> ticket, long now) {
+        watch(ticket, now);
+        ticket.abandoned = true;
+        exemptions.ended(ticket);
+    }
+
+    /// Removes a call, whether it waits or has run.
+    public void leave(Ticket<C> ticket, long now) {
+        if (ticket.state == Ticket.State.OVER) {
+            return;
+        }
+        lines.remove(ticket, false);
+        consents.stopsWaiting(ticket);
+        watched.remove(ticket);
+        load.remove(ticket);
+        exemptions.ended(ticket);
+        ticket.end(now);
+        ticket.state = Ticket.State.OVER;
+    }
+
+    /// Forgets a caller that is gone.
+    public void forget(Object caller) {
+        consents.forget(caller);
+    }
+
+    // ---- starting
+
+    /// Starts the calls that fit, and reports an idle processor.
+    public void advance(long now) {
+        while (lines.size() > 0) {
+            @Nullable Ticket<C> next = nextLong();
+            boolean passes = next == null || load.roomForLong(next.weight()) == 0;
+            if (passes) {
+                next = lines.first(each -> isReady(each) && load.letsPass(each));
+            }
+            if (next == null) {
+                return;
+            }
+            NavigableSet<Ticket<C>> line = lines.lineOf(next);
+            grant(next, passes, now);
+            next.behind = line.size();
+            startOrAsk(next, now);
+            if (!next.isShort()) {
+                @Nullable Ticket<C> following = nextLong();
+                if (following != null) {
+                    consents.askAhead(lines.lineOf(following), 1, now);
+                }
+            } else if (!line.isEmpty()) {
+                consents.askAhead(line, lines.lineCount(), now);
+            }
+        }
+        if (consents.hasOffers() && load.hasIdleProcessor()) {
+            consents.offer();
+        }
+    }
+
+    /// The long call whose turn it is. Smaller ones do not overtake it.
+    private @Nullable Ticket<C> nextLong() {
+        return lines.first(each -> !each.isShort() && isReady(each));
+    }
+
+    private boolean isReady(Ticket<C> ticket) {
+        return fitsHeap(ticket.function) && !silentCallers.contains(ticket.terms.caller());
+    }
+
+    private static boolean fitsHeap(FunctionProfile function) {
+        return function.holdingHeap < function.heap.calls();
+    }
+
+    private void grant(Ticket<C> ticket, boolean passes, long now) {
+        watched.add(ticket);
+        lines.remove(ticket, true);
+        ticket.grant(now);
+        consents.stopsWaiting(ticket);
+        exemptions.started(ticket, passes, now);
+        load.count(ticket);
+    }
+
+    private void startOrAsk(Ticket<C> granted, long now) {
+        if (granted.consent == Ticket.Consent.GIVEN) {
+            effects.start(granted.call);
+            granted.state = Ticket.State.RUNNING;
+        } else {
+            consents.ask(granted, now);
+        }
+    }
+
+    // ---- time
+
+    /// Finds which of the watched calls use a processor.
+    public void sample(Function<C, Activity> activities, long now) {
+        double speed = speed(load.active());
+        silentCallers.clear();
+        watched.removeIf(each -> {
+            if (each.state == Ticket.State.GRANTED) {
+                startOrAsk(each, now); // in case a full heap has prevented that
+                if (now - each.granted >= ANSWER_NANOS) {
+                    silentCallers.add(each.terms.caller());
+                    load.remove(each);
+                }
+                return false;
+            }
+            each.sample(activities.apply(each.call), speed, now);
+            load.count(each);
+            return !each.isActive() && each.weight() == 0 && !each.abandoned && !each.isDeclared();
+        });
+        exemptions.look(watched, now);
+        consents.expire(now);
+    }
+
+    /// Learns from the calls of a function that run without a ticket.
+    ///
+    /// @param number counts the node's searches for such calls
+    /// @param nanos the time since the last search
+    /// @param seen how many of them compute, and how many have begun
+    /// @param allComputing the calls of all functions that the search has found computing
+    public void sampleUnlimited(FunctionProfile function, long number, long nanos, Seen seen, int allComputing) {
+        function.sampled(
+                number,
+                (long) (speed(load.active() + allComputing) * nanos * seen.computing),
+                seen.computing,
+                seen.begun);
+    }
+
+    /// The calls of one function in a search.
+    public record Seen(int computing, int begun) {}
+
+    private double speed(int computing) {
+        return (double) processors / Math.max(processors, computing);
+    }
+
+    /// Whether an early sample is likely to find a free processor for a call that waits.
+    public boolean needsSampleSoon() {
+        if (lines.size() > 0) {
+            for (Ticket<C> each : watched) {
+                if (!each.isLong() && each.counted.weight() > 0 && each.function.oftenWaits() && !each.isDeclared()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    // ---- the heap
+
+    /// Halves the number of calls of a function that run at once.
+    ///
+    /// @param running how many ran when the heap was full
+    /// @param gotError whether one of them got the error
+    /// @return the new limit
+    public int heapWasFull(FunctionProfile function, int running, boolean gotError, long now) {
+        heapLimited.add(function);
+        function.heap.halve(running, gotError, now);
+        return function.heap.calls();
+    }
+
+    /// Lets the limits grow that a full heap has set.
+    ///
+    /// @param heapHasRoom whether at least half of the heap is free
+    public void raiseHeapLimits(boolean heapHasRoom, long now) {
+        heapLimited.removeIf(each -> {
+            each.heap.tick(!fitsHeap(each), heapHasRoom, now);
+            return !each.heap.isSet();
+        });
+    }
+
+    /// The limit of a function, if its calls wait because of it.
+    public OptionalInt reachedHeapLimit(FunctionProfile function) {
+        return fitsHeap(function) ? OptionalInt.empty() : OptionalInt.of(function.heap.calls());
+    }
+
+    // ---- reading
+
+    /// How many calls the node should pull from a store, as they would start at once or within moments.
+    ///
+    /// @param declared the processors that each declares, or 0
+    public int roomToPull(FunctionProfile function, int declared, long now) {
+        int room;
+        if (declared == 0 && function.isShort()) {
+            boolean moves = load.hasRoomForShort(function) || now - function.lastStart < Consents.KEPT_NANOS;
+            room = moves ? consents.callsAhead(function) : 0;
+        } else {
+            room = nextLong() == null ? load.roomForLong(Math.max(1, declared) * Ticket.PROCESSOR) : 0;
+        }
+        room = Math.max(room - function.waiting, declared == 0 && load.letsPass(function, true) ? 1 : 0);
+        return Math.clamp((long) function.heap.calls() - function.holdingHeap, 0, room);
+    }
+
+    /// Whether samples and the passing of time would change nothing.
+    public boolean isIdle() {
+        return watched.isEmpty() && lines.size() == 0 && heapLimited.isEmpty() && !consents.hasOffers();
+    }
+
+    /// Whether so many short calls waited behind one when it started that its outcome is in no hurry.
+    public boolean manyFollow(Ticket<C> ticket) {
+        return ticket.isShort() && ticket.behind > 2 * consents.callsAhead(ticket.function);
+    }
+
+    /// Whether the caller reckons with the start of a call.
+    public boolean hasConsent(Ticket<C> ticket) {
+        return ticket.consent == Ticket.Consent.GIVEN;
+    }
+
+    /// The number of calls that compute, or are about to.
+    public int computing() {
+        return load.active();
+    }
+
+    /// The calls that wait for a processor or for a consent.
+    public List<C> waiting() {
+        List<C> calls = new ArrayList<>();
+        watched.stream().filter(each -> each.state == Ticket.State.GRANTED).forEach(each -> calls.add(each.call));
+        lines.all().forEach(line -> line.forEach(each -> calls.add(each.call)));
+        return calls;
+    }
+
+    /// The abandoned calls that computed at the last sample.
+    public List<C> abandoned() {
+        List<C> calls = new ArrayList<>();
+        for (Ticket<C> each : watched) {
+            if (each.abandoned && each.activity().computes()) {
+                calls.add(each.call);
+            }
+        }
+        return calls;
+    }
+
+    /// Estimates the processor time of the waiting calls.
+    public long waitingWork(long now) {
+        Map<FunctionProfile, Long> running = new HashMap<>();
+        for (Ticket<C> each : watched) {
+            if (!each.abandoned) {
+                running.merge(each.function, each.isDeclared() ? now - each.granted : each.used(), Math::min);
+            }
+        }
+        double sum = 0;
+        for (NavigableSet<Ticket<C>> line : lines.all()) {
+            Ticket<C> first = line.first();
+            double each = first.function.meanWork(running.getOrDefault(first.function, 0L));
+            sum += each * Math.max(1, first.terms.processors()) * line.size();
+        }
+        return (long) sum;
+    }
+}

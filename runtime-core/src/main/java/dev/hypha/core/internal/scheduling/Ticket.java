@@ -1,0 +1,187 @@
+package dev.hypha.core.internal.scheduling;
+
+/// One call in a [ProcessorQueue]: its place while it waits, and its use of processors when it runs.
+///
+/// @param <C> the type that represents calls
+public final class Ticket<C> {
+    /// The weight of a call that uses one processor.
+    static final int PROCESSOR = 4;
+
+    /// What decides a call's turn.
+    ///
+    /// @param caller calls with equal callers share their turns
+    /// @param sequence orders the calls of one caller
+    /// @param processors how many it declares; 0 if they are measured
+    /// @param pulled whether the node has fetched it from a store, where the others wait
+    public record Terms(Object caller, int priority, long sequence, int processors, boolean pulled) {}
+
+    enum State {
+        WAITING,
+        /// It has a processor, and starts when its caller consents.
+        GRANTED,
+        RUNNING,
+        OVER
+    }
+
+    /// Whether the caller reckons with a start. Only then may the call begin, and only otherwise may it move.
+    enum Consent {
+        GIVEN,
+        RETURNED,
+        ASKED
+    }
+
+    final C call;
+    final FunctionProfile function;
+    final Terms terms;
+
+    State state = State.WAITING;
+    boolean isInLine;
+    long arrival;
+    long granted;
+    Consent consent = Consent.GIVEN;
+    long consentChanged;
+    boolean askedAhead;
+
+    /// Whether it no longer counts, because it has kept others waiting for too long.
+    boolean exempt;
+
+    boolean abandoned;
+
+    /// The length of its line when it left that.
+    int behind;
+
+    /// What the [RunningLoad] has added up for it.
+    RunningLoad.Part counted = RunningLoad.Part.NONE;
+
+    private volatile boolean hasBegun;
+    private long began;
+    private long sampled;
+    private Activity activity = Activity.STARTS;
+    private boolean hasWaited;
+    private long waited;
+    private long used;
+    private long usedAfterWait;
+
+    /// If a function waits first and computes then, its calls count while they wait, for as long as they will compute.
+    /// So they start at the rate at which the processors can serve them. This is the time that is still to count.
+    private long owed;
+
+    /// The time that has counted in this way, and does not count again.
+    private long prepaid;
+
+    public Ticket(C call, FunctionProfile function, Terms terms) {
+        this.call = call;
+        this.function = function;
+        this.terms = terms;
+    }
+
+    /// Records that the function begins. The call's thread may do that without the queue's lock.
+    public void begins(long now) {
+        began = now;
+        sampled = now;
+        hasBegun = true;
+    }
+
+    /// Records that the function began without a ticket.
+    ///
+    /// @param hasWaitedSince whether a sample has found it waiting
+    public void began(long time, boolean hasWaitedSince) {
+        begins(time);
+        hasWaited = hasWaitedSince;
+    }
+
+    void grant(long now) {
+        state = State.GRANTED;
+        granted = now;
+        owed = function.workAfterWait();
+    }
+
+    /// Begins to measure a call that started without a ticket, or has waited unwatched.
+    void watchFrom(long time) {
+        long unwatched = Math.max(0, time - sampled);
+        waited += hasWaited ? unwatched : 0;
+        sampled += unwatched;
+    }
+
+    /// @param speed the part of a processor that each computing call has had
+    void sample(Activity seen, double speed, long now) {
+        if (!hasBegun || seen == Activity.STARTS || now - sampled < 0) {
+            return;
+        }
+        if (activity == Activity.STARTS) {
+            function.firstSample(seen.computes());
+        }
+        long elapsed = now - sampled;
+        sampled = now;
+        activity = seen;
+        long paid = hasWaited || !seen.computes() ? Math.min(owed, elapsed) : 0;
+        owed -= paid;
+        prepaid += paid;
+        if (seen.computes()) {
+            prepaid = Math.max(0, prepaid - elapsed);
+            use((long) (elapsed * speed));
+            return;
+        }
+        waited += elapsed;
+        if (!hasWaited) {
+            hasWaited = true;
+            function.beginsToWait(used);
+        }
+    }
+
+    private void use(long nanos) {
+        if (!isLong() && used + nanos >= FunctionProfile.SHORT_NANOS) {
+            function.foundComputing();
+        }
+        used += nanos;
+        usedAfterWait += hasWaited ? nanos : 0;
+    }
+
+    /// Lets the function's profile learn from the call, if it has begun.
+    void end(long now) {
+        if (hasBegun && !abandoned) {
+            long rest = Math.max(0, now - sampled);
+            use(activity == Activity.STARTS ? function.likelyWork(rest) : activity.computes() ? rest : 0);
+            // What a call declares, it may use in a child process.
+            function.ended(isDeclared() ? now - began : used, Math.min(usedAfterWait, waited), began, now);
+        }
+    }
+
+    Activity activity() {
+        return activity;
+    }
+
+    long used() {
+        return used;
+    }
+
+    boolean isLong() {
+        return used >= FunctionProfile.SHORT_NANOS;
+    }
+
+    boolean isDeclared() {
+        return terms.processors > 0;
+    }
+
+    /// Whether it waits only behind calls of its own function.
+    boolean isShort() {
+        return !isDeclared() && !isLong() && function.isShort();
+    }
+
+    /// Whether it uses a carrier of virtual threads, or is about to. The thread that samples may ask without the
+    /// queue's lock.
+    public boolean isActive() {
+        return activity == Activity.STARTS || activity.computes();
+    }
+
+    /// How much of the node's processors it takes now, or would take at its start.
+    int weight() {
+        if (exempt || activity == Activity.WAITS_FOR_CALLS) {
+            return 0;
+        }
+        if (isDeclared()) {
+            return terms.processors * PROCESSOR;
+        }
+        return owed == 0 && (!isActive() || prepaid > 0) ? 0 : isLong() ? PROCESSOR : function.newWeight();
+    }
+}

@@ -1,0 +1,264 @@
+package dev.hypha.core.internal.scheduling;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/// A node with two processors, in virtual time. The first letter of a call's name is its caller.
+class ProcessorQueueTest implements Effects<String> {
+    private final ProcessorQueue<String> queue = new ProcessorQueue<>(2, this);
+    private final Map<String, Ticket<String>> tickets = new HashMap<>();
+    private final List<String> running = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
+    private final List<Object> offers = new ArrayList<>();
+    private final Queue<String> asked = new ArrayDeque<>();
+    private Function<String, Activity> activities = _ -> Activity.COMPUTES;
+    private boolean heapHasRoom = true;
+    private long now = -MILLISECONDS.toNanos(5_000);
+    private final FunctionProfile render = taking(500, 0);
+
+    @Override
+    public void start(String call) {
+        running.add(call);
+        tickets.get(call).begins(now);
+    }
+
+    @Override
+    public void reportQueued(String call) {
+        reported.add(call);
+    }
+
+    @Override
+    public void ask(String call) {
+        if (!call.startsWith("x")) { // this caller hangs
+            asked.add(call);
+        }
+    }
+
+    @Override
+    public void offer(Object caller) {
+        offers.add(caller);
+    }
+
+    private FunctionProfile taking(long millis, long afterWait) {
+        FunctionProfile function = new FunctionProfile(false);
+        function.expectComputing();
+        for (int i = 0; i < 3; i++) {
+            function.ended(MILLISECONDS.toNanos(millis), MILLISECONDS.toNanos(afterWait), now, now);
+        }
+        return function;
+    }
+
+    private Ticket<String> ticket(String call, FunctionProfile function, int priority, int declared) {
+        tickets.put(
+                call,
+                new Ticket<>(
+                        call, function, new Ticket.Terms(call.charAt(0), priority, tickets.size(), declared, false)));
+        return tickets.get(call);
+    }
+
+    private void arrive(Ticket<String> ticket) {
+        if (queue.tryStart(ticket, now)) {
+            start(ticket.call);
+        } else {
+            queue.enqueue(ticket, now);
+        }
+        advance();
+    }
+
+    private void arrive(String caller, int calls, FunctionProfile function) {
+        for (int i = 1; i <= calls; i++) {
+            arrive(ticket(caller + i, function, 0, 0));
+        }
+    }
+
+    private void advance() {
+        for (queue.advance(now); !asked.isEmpty(); queue.advance(now)) {
+            queue.consented(tickets.get(asked.remove()), now);
+        }
+    }
+
+    private void pass(long millis) {
+        for (long i = 0; i < millis; i += 20) {
+            now += MILLISECONDS.toNanos(20);
+            queue.sample(activities, now);
+            queue.raiseHeapLimits(heapHasRoom, now);
+            advance();
+        }
+    }
+
+    private String endOldest() {
+        String call = running.removeFirst();
+        queue.leave(tickets.get(call), now);
+        advance();
+        return call;
+    }
+
+    @Test
+    void priorityComesFirstAndThenCallersTakeTurns() {
+        arrive("a", 6, render);
+        arrive("b", 2, render);
+        arrive(ticket("c1", render, 1, 0));
+        assertEquals(MILLISECONDS.toNanos(7 * 500), queue.waitingWork(now));
+        List<String> order = new ArrayList<>();
+        while (!running.isEmpty()) {
+            assertEquals(order.size() < 8 ? List.of() : List.of('a', 'b', 'c'), offers);
+            pass(260);
+            order.add(endOldest());
+        }
+        assertEquals(List.of("a1", "a2", "c1", "a3", "b1", "a4", "b2", "a5", "a6"), order);
+        assertTrue(queue.isIdle());
+    }
+
+    @Test
+    void shortCallsAndTheFirstOfAnUnknownFunctionPassLongOnes() {
+        FunctionProfile unknown = new FunctionProfile(false);
+        unknown.expectComputing();
+        arrive("a", 5, render);
+        arrive("b", 5, taking(2, 0));
+        arrive("c", 5, unknown);
+        arrive("d", 5, taking(500, 0));
+        assertEquals(List.of("a1", "a2", "b1", "b2", "c1"), running);
+    }
+
+    @Test
+    void badInputsOfAQuickFunctionDoNotHoldItsOtherCalls() {
+        arrive("a", 50, taking(1, 0));
+        pass(300);
+        assertEquals(List.of("a1", "a2", "a3"), running);
+    }
+
+    @Test
+    void aFunctionThatHasBecomeLightIsNotLimited() {
+        arrive("a", 16, render);
+        while (!running.isEmpty()) {
+            assertTrue(render.isLimited());
+            endOldest();
+        }
+        assertFalse(render.isLimited());
+    }
+
+    @Test
+    void samplesFindCallsOfAMillisecondButNotEmptyOrSleepingOnes() {
+        assertTrue(isLimitedAfterSamples(40, 2));
+        assertFalse(isLimitedAfterSamples(4_000, 2));
+        assertFalse(isLimitedAfterSamples(40, 500));
+    }
+
+    private boolean isLimitedAfterSamples(int callsPerSample, int begun) {
+        FunctionProfile function = new FunctionProfile(false);
+        for (int sample = 0; sample < 100; sample++) {
+            for (int i = 0; i < callsPerSample; i++) {
+                function.countCall();
+            }
+            queue.sampleUnlimited(function, sample, MILLISECONDS.toNanos(20), new ProcessorQueue.Seen(2, begun), 2);
+        }
+        return function.isLimited();
+    }
+
+    @Test
+    void callsThatWaitBeforeTheyComputeStartAtTheRateOfTheProcessors() {
+        activities = _ -> Activity.WAITS;
+        arrive("a", 100, taking(100, 100));
+        pass(980);
+        assertEquals(20, running.size());
+    }
+
+    @Test
+    void callsThatPauseAllGetToRun() {
+        activities = _ -> Activity.COMPUTES_WITH_PAUSES;
+        arrive("a", 100, render);
+        pass(1_000);
+        assertEquals(2, running.size());
+        pass(20_000);
+        assertEquals(100, running.size());
+    }
+
+    @Test
+    void callsThatNeverEndDelayOthersButDoNotBlockThem() {
+        arrive("a", 10, render);
+        pass(60_000);
+        assertEquals(2, running.size());
+        pass(2_000);
+        assertEquals(3, running.size());
+    }
+
+    @Test
+    void declaredProcessorsHoldUnlessTheCallWaitsForChildren() {
+        arrive("a", 1, render);
+        arrive(ticket("b1", render, 0, 2));
+        arrive("c", 1, render);
+        assertEquals(List.of("a1"), running, "a small call does not overtake");
+        endOldest();
+        activities = _ -> Activity.WAITS;
+        pass(120_000);
+        assertEquals(List.of("b1"), running);
+        activities = _ -> Activity.WAITS_FOR_CALLS;
+        pass(20);
+        assertEquals(List.of("b1", "c1"), running);
+    }
+
+    @Test
+    void librariesAndAbandonedCallsCountButLeaveOneProcessor() {
+        Ticket<String> worker = ticket("graph", new FunctionProfile(true), 0, 0);
+        worker.began(now, false);
+        queue.watch(worker, now);
+        pass(40);
+        arrive("a", 5, render);
+        assertEquals(List.of("a1"), running);
+        queue.abandon(tickets.get("a1"), now);
+        pass(40);
+        assertEquals(List.of("a1", "a2"), running);
+        assertEquals(List.of("a1"), queue.abandoned());
+    }
+
+    @Test
+    void aCallerThatHangsKeepsNoProcessor() {
+        arrive("x", 10, render);
+        endOldest();
+        endOldest();
+        arrive("a", 3, render);
+        pass(600);
+        assertEquals(List.of("a1", "a2"), running);
+    }
+
+    @Test
+    void theNextCallIsAskedForEarlyAndReturnedIfItsTurnDoesNotCome() {
+        arrive("a", 10, taking(40, 0));
+        pass(40);
+        endOldest();
+        assertTrue(queue.hasConsent(tickets.get("a4")));
+        assertFalse(queue.hasConsent(tickets.get("a5")));
+        reported.clear();
+        pass(200);
+        assertEquals(List.of("a4"), reported);
+    }
+
+    @Test
+    void aFullHeapHalvesTheCallsAndTheLimitGrowsAgain() {
+        FunctionProfile loading = new FunctionProfile(false);
+        activities = _ -> Activity.WAITS;
+        heapHasRoom = false;
+        assertEquals(10, queue.heapWasFull(loading, 20, true, now));
+        arrive("a", 100, loading);
+        pass(9_000);
+        assertEquals(10, running.size());
+        pass(2_000);
+        assertEquals(11, running.size());
+        heapHasRoom = true;
+        pass(10_000);
+        assertEquals(100, running.size());
+        pass(600_000);
+        assertFalse(loading.isLimited());
+    }
+}

@@ -1,0 +1,1 @@
+clustr: shop

@@ -1,0 +1,1 @@
+taints: !list ["kind=batch:NoSchedule"]

@@ -1,0 +1,9 @@
+name: change
+settings: {pool: 40, hosts: [1, 2]}
+stages:
+  - name: set
+    steps:
+      - type: set-configuration
+        target: ${here}/a.yaml
+        content: "hosts: ${hosts}"
+tenants: [acme]

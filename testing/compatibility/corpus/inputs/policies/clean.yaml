@@ -1,0 +1,3 @@
+rules:
+  - {name: all, effect: allow, principals: ["spiffe://shop/client/*"], functions: ["*"]}
+  - {name: no-pay, effect: deny, principals: ["*"], functions: ["shop.Pay.*"]}

@@ -1,0 +1,133 @@
+package dev.hypha.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.NodeId;
+import dev.hypha.TaskId;
+import dev.hypha.cluster.Answers;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.Operator;
+import dev.hypha.core.EndedQuery;
+import dev.hypha.security.Identity;
+import dev.hypha.testkit.internal.ChildJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Nodes of a released version and of the current one form one cluster, as during an upgrade node by node.
+@Timeout(300)
+@Tag("process")
+class MixedClusterTest {
+    @TempDir
+    private Path folder;
+
+    static List<ReleasedState> states() throws IOException {
+        return ReleasedState.all();
+    }
+
+    private Program released(ReleasedState state) throws IOException {
+        return Program.build("released", "then", state.classPath());
+    }
+
+    /// Builds a version of the program with the current version of Hypha.
+    private Program today(String version) throws IOException {
+        return Program.build("today-" + version, version, ClassPath.all());
+    }
+
+    @ParameterizedTest
+    @MethodSource("states")
+    void nodesOfBothStatesCallEachOther(ReleasedState state) throws IOException {
+        Program released = released(state);
+        Program today = today("then");
+        try (ChildJvm first = released.node(1);
+                ChildJvm second = today.nodeBeside(first, 1);
+                ChildJvm third = released.nodeBeside(second, 2);
+                ChildJvm former = released.client("echo", second.endpoint(), "3");
+                ChildJvm current = today.client("echo", third.endpoint(), "3")) {
+            assertEquals("300 calls were right", former.await("calls were right"));
+            assertEquals("300 calls were right", current.await("calls were right"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("states")
+    void theQuestionsOfAConsoleGetWhatEachStateKnows(ReleasedState state) throws Exception {
+        try (ChildJvm old = released(state).node(1);
+                ClusterRuntime console = ClusterRuntime.builder()
+                        .cluster("shop")
+                        .client()
+                        .peers(old.endpoint())
+                        .connectTimeout(Duration.ofMinutes(2))
+                        .start()) {
+            Operator operator =
+                    console.operator().waiting(Duration.ofMinutes(2)).onBehalfOf(Identity.ofUser("ada"));
+
+            assertEquals(
+                    Set.of(new NodeId("released-1")),
+                    operator.activity().answered().keySet());
+            for (Answers<?> addition : List.of(
+                    operator.applications(),
+                    operator.waits(),
+                    operator.avoidances(),
+                    operator.totals(),
+                    operator.fanOut(new TaskId(1, 1)))) {
+                assertTrue(addition.isComplete(), addition::toString);
+            }
+            String ended = operator.ended(new EndedQuery("", "", List.of(), 1))
+                    .unanswered()
+                    .toString();
+            assertTrue(ended.contains(state.isFirst() ? "keeps neither ended tasks nor their logs" : "{}"), ended);
+        }
+    }
+
+    /// The program was upgraded together with Hypha, and its record has additional components.
+    @ParameterizedTest
+    @MethodSource("states")
+    @Tag("long")
+    void nodesOfBothStatesReadBothVersionsOfARecord(ReleasedState state) throws IOException {
+        Program released = released(state);
+        Program today = today("now");
+        try (ChildJvm first = released.node(1);
+                ChildJvm second = today.nodeBeside(first, 1);
+                ChildJvm former = released.client("count", first.endpoint(), "2");
+                ChildJvm current = today.client("count", second.endpoint(), "2")) {
+            assertEquals("40 calls were right", former.await("calls were right"));
+            assertEquals("40 calls were right", current.await("calls were right"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("states")
+    @Tag("long")
+    void aRunningTaskIsHandedOverToTheOtherState(ReleasedState state) throws Exception {
+        Program released = released(state);
+        Program today = today("now");
+        assertEquals(
+                "walked Steps[nodes=[released-1, today-now-1], sum=5050, next=101]", walk(released, today, released));
+        assertEquals("walked Steps[nodes=[today-now-1, released-1], sum=5050, next=101]", walk(today, released, today));
+    }
+
+    /// Starts a task on a node, drains that node when the task is half done, and lets the task continue.
+    private String walk(Program from, Program to, Program caller) throws Exception {
+        Path signs = Files.createDirectories(folder.resolve("signs-" + from.name()));
+        try (ChildJvm leaving = from.node(1);
+                ChildJvm client = caller.client("walk", leaving.endpoint(), signs.toString())) {
+            Program.awaitFile(signs.resolve("half-way"));
+            try (ChildJvm _ = to.nodeBeside(leaving, 1)) {
+                client.await("sees [");
+                leaving.terminateAndWait();
+                Files.createFile(signs.resolve("go-on"));
+                return client.await("walked");
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.hypha.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// A program that was compiled with a released version, and with its annotation processor, runs with the current jars
+/// without being compiled again.
+@Timeout(300)
+@Tag("process")
+class ReleasedProgramTest {
+    @TempDir
+    private Path folder;
+
+    static List<ReleasedState> states() throws IOException {
+        return ReleasedState.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("states")
+    void theSameClassFilesRunWithTheCurrentJars(ReleasedState state) throws IOException {
+        Program program = Program.build("program", "then", state.classPath()).on(ClassPath.all());
+        Files.createFile(folder.resolve("go-on"));
+        try (ChildJvm first = program.node(1);
+                ChildJvm second = program.nodeBeside(first, 2);
+                ChildJvm echo = program.client("echo", first.endpoint(), "2");
+                ChildJvm walk = program.client("walk", second.endpoint(), folder.toString())) {
+            assertEquals("160 calls were right", echo.await("calls were right"));
+            walk.await("sum=5050, next=101]");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.hypha.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.testkit.internal.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// Whoever imports the BOM finds every artifact in it that a program can use.
+class BomTest {
+    private static final Path ROOT = Checkout.root();
+    /// Programs and gates of this build, which nobody depends on.
+    private static final Set<String> NOT_FOR_USE = Set.of(
+            "build-compiler",
+            "build-extension",
+            "build-junit",
+            "fuzz",
+            "quickstart",
+            "samples",
+            "system-tests",
+            "distribution",
+            "bench",
+            "peers",
+            "compatibility",
+            "bom");
+
+    @Test
+    void listsEveryModuleThatProgramsCanUse() throws IOException {
+        Set<String> modules = all(ROOT.resolve("pom.xml"), "<module>(?:[^<]*/)?([^</]+)</module>");
+        modules.removeAll(NOT_FOR_USE);
+        Set<String> listed =
+                all(ROOT.resolve("tools/bom/pom.xml"), "<dependency>(?s:.*?)<artifactId>([^<]+)</artifactId>");
+        assertEquals(modules, listed);
+    }
+
+    private static Set<String> all(Path pom, String pattern) throws IOException {
+        Set<String> found = new TreeSet<>();
+        Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(pom));
+        while (matcher.find()) {
+            found.add(matcher.group(1));
+        }
+        return found;
+    }
+}

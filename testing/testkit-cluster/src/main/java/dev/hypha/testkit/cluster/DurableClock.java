@@ -1,0 +1,111 @@
+package dev.hypha.testkit.cluster;
+
+import dev.hypha.durable.Durable;
+import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.DurableOptions;
+import dev.hypha.durable.internal.TestClock;
+import dev.hypha.spi.internal.NodeFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The store of a [TestCluster]'s durable calls, with a clock that the test moves forward. It needs
+/// `dev.hypha:durable`.
+///
+/// Delays, sleeps, the timeouts of signals, schedules, rates and retention follow this clock. Leases and the deadlines
+/// of runs do not. Thread safe.
+public final class DurableClock implements AutoCloseable {
+    private static final Duration LEASE = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final TestCluster cluster;
+    private final Optional<Path> folder;
+
+    private DurableClock(TestCluster cluster, DurableOptions options, Optional<Path> folder) {
+        this.cluster = cluster;
+        this.folder = folder;
+        cluster.addToNodes(node -> Durable.start(node, options));
+    }
+
+    /// Gives all nodes, also those that restart, a new SQLite store with a lease of 5 s.
+    ///
+    /// @param cluster a cluster without a store
+    /// @return the clock, which the caller closes after the cluster
+    public static DurableClock start(TestCluster cluster) {
+        try {
+            Path folder = Files.createTempDirectory("hypha-durable");
+            return new DurableClock(
+                    cluster, DurableOptions.sqlite(folder.resolve("calls.db")).lease(LEASE), Optional.of(folder));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the folder of the store cannot be made", e);
+        }
+    }
+
+    /// Gives all nodes another store. That store remembers how far its clock was moved, so use it only for tests.
+    ///
+    /// @param cluster a cluster without a store
+    /// @param options the store; its lease becomes 5 s
+    /// @return the clock
+    public static DurableClock start(TestCluster cluster, DurableOptions options) {
+        return new DurableClock(cluster, options.lease(LEASE), Optional.empty());
+    }
+
+    /// The time of the store.
+    ///
+    /// @return the real time, plus all advances
+    public Instant now() {
+        return advance(Duration.ZERO);
+    }
+
+    /// Moves the clock. A sleep that has not begun yet counts from the new time, so use [#skip] for sleeps.
+    ///
+    /// @param by not negative
+    /// @return the new time
+    public Instant advance(Duration by) {
+        return TestClock.advance(cluster.client(), by);
+    }
+
+    /// Waits until a call has reached a sleep or an `await`, and moves the clock to the end of that wait.
+    ///
+    /// @param id the call
+    /// @param name the name of the sleep or of the signal
+    /// @return the new time
+    /// @throws AssertionError with the call's state, if it ends or does not get there within a minute
+    /// @throws InterruptedException if interrupted while waiting
+    public Instant skip(String id, String name) throws InterruptedException {
+        DurableOperator operator = Durable.of(cluster.client()).operator();
+        for (long begun = System.nanoTime(); ; Thread.sleep(10)) {
+            Optional<DurableOperator.Details> call = operator.describe(id);
+            Optional<Instant> end = call.stream()
+                    .flatMap(details -> details.waits().stream())
+                    .filter(wait -> wait.name().equals(name))
+                    .flatMap(wait -> wait.until().stream())
+                    .findFirst();
+            if (end.isPresent()) {
+                Duration left = Duration.between(now(), end.get());
+                return advance(left.isNegative() ? Duration.ZERO : left);
+            } else if (call.filter(details -> details.status().state().hasEnded())
+                            .isPresent()
+                    || System.nanoTime() - begun > PATIENCE.toNanos()) {
+                throw new AssertionError("the call '" + id + "' has not reached the wait '" + name + "': "
+                        + call.map(Object::toString).orElse("there is no such call"));
+            }
+        }
+    }
+
+    /// Deletes the store, if it is a temporary one.
+    @Override
+    public void close() {
+        if (folder.isPresent()) {
+            try {
+                NodeFolder.deleteTree(folder.get());
+            } catch (IOException e) {
+                // It is in the temporary folder.
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# The options of the JVM, for ./hypha and the archive's bin/hypha.
+
+# Netty loads native libraries, and Fory reads fields by Unsafe: the JVM would warn of both.
+BASIC_OPTIONS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+JVM_OPTIONS=("${BASIC_OPTIONS[@]}")
+
+# Matches options that name a file with more options, which can contain anything.
+readonly OPTION_FILES=' ["'\'']?@|VMOptionsFile|-XX:Flags'
+
+# Whether the user's own options match a pattern.
+user_sets() { [[ " ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $1 ]]; }
+
+# Adds an option, unless the user's own options match the pattern.
+unless_set() { user_sets "$1" || JVM_OPTIONS+=("$2"); }
+
+# Whether a command line starts a node or a console, and not one of their subcommands.
+is_server() { [[ ("$1" == node || "$1" == console) && "${2:--}" == [-@]* ]]; }
+
+# For commands that end soon: the second compiler and the threads of G1 cost them more than they gain. Two collectors
+# are an error.
+start_lean() {
+    unless_set Tiered -XX:TieredStopAtLevel=1
+    unless_set "GC|AggressiveHeap|$OPTION_FILES" -XX:+UseSerialGC
+}
+
+# On a small node the second compiler takes its time from the calls. By default it begins after 5,000 of them, and
+# needs more time for the code around a call than it saves in the next 20,000. Hot loops still get it at once.
+optimize_later_if_small() {
+    (($(nproc 2>/dev/null || echo 99) <= 2)) || return 0
+    user_sets "Tier4|CompileThreshold|$OPTION_FILES" ||
+        JVM_OPTIONS+=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=100000)
+}
+
+# Replaces this process by Java, which so gets the signals. The first argument is the class path.
+run() {
+    local classpath="$1"
+    shift
+    exec "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" -cp "$classpath" "$@"
+}
