@@ -130,7 +130,7 @@ abstract class AttemptState<R> extends Handle<R> implements IdRing.Entry {
         return STAGE.compareAndSet(this, SENT, QUEUED);
     }
 
-    /// Records that the call waits for a processor at the callee, which returns any PROCEED that it has received.
+    /// Records that the call waits at the callee, which returns any PROCEED that it has received.
     ///
     /// @return whether the call waits there
     final boolean queuedAgainThere() {

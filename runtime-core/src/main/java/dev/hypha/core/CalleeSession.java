@@ -45,6 +45,10 @@ final class CalleeSession implements FrameHandler {
     /// Flag of QUEUED: the call waits for a processor. It has not started, even if it has received a PROCEED.
     static final int QUEUED_FOR_PROCESSOR = 1;
 
+    /// Flag of QUEUED: the call has lost its slot, and waits for one. It has not started, even if it has received a
+    /// PROCEED.
+    static final int QUEUED_AGAIN = 1 << 1;
+
     /// Flag of ROOM: a processor is idle.
     static final int ROOM_PROCESSOR = 1;
 
@@ -339,10 +343,7 @@ final class CalleeSession implements FrameHandler {
         }
         @Nullable RemoteExecution execution = executions.get(id);
         if (execution != null && takenBack) {
-            // if it does not wait now, it sends STARTED before it runs, and the caller then repeats the
-            // CANCEL
-            boolean unusedGiven = execution.giveBack(
-                    new Failure.NotStarted("it waited at " + node.id() + ", and another node has room"));
+            execution.takeBack();
         } else if (execution != null) {
             execution.cancel();
         }
@@ -357,7 +358,11 @@ final class CalleeSession implements FrameHandler {
 
     /// Reports to the caller that a call has to wait here.
     void queued(RemoteExecution execution) {
-        connection.send(new ControlFrame(FrameType.QUEUED, 0, execution.callId()));
+        queued(execution, 0);
+    }
+
+    void queued(RemoteExecution execution, int flags) {
+        connection.send(new ControlFrame(FrameType.QUEUED, flags, execution.callId()));
         if (takesOffers && waited.size() < WAITED_MAX) {
             waited.add(execution.demands().resources());
         }

@@ -271,7 +271,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             return;
         }
         if ((frame.flags() & CalleeSession.QUEUED_FOR_PROCESSOR) == 0) {
-            if (call.queuedThere()) {
+            if ((frame.flags() & CalleeSession.QUEUED_AGAIN) == 0 ? call.queuedThere() : call.queuedAgainThere()) {
                 node.peers().moves().queuedThere(call, this);
             }
         } else if (call.queuedAgainThere()) {

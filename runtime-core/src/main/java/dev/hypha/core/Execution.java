@@ -84,6 +84,14 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
     /// Reports to the caller that the call waits for a processor, and does not start without a consent.
     abstract void reportWaitForProcessor();
 
+    /// Whether it keeps its slot while it waits for a processor, because its caller could not learn of the loss.
+    boolean keepsSlot() {
+        return false;
+    }
+
+    /// Reports to the caller that the call has lost its slot, and does not start without a new consent.
+    void reportWaitForSlot() {}
+
     /// Asks the caller for that consent.
     abstract void askForConsent();
 

@@ -278,7 +278,7 @@ final class Executions {
         if (execution instanceof LocalExecution here) {
             local.remove(here);
         }
-        return gate.setAside();
+        return gate.setAside(execution);
     }
 
     /// Starts a call that was set aside, and now holds a processor.
@@ -287,6 +287,16 @@ final class Executions {
         Runnable start = () -> startThread(execution);
         Runnable check = () -> checkWaiting(execution);
         ErrorGuard.untilMemory(gate.resume(execution) == Gate.Entry.RUN ? start : check);
+    }
+
+    /// Lets a call that holds a processor, but gets no slot, wait like a new one. It can then move to another node.
+    void requeue(Execution execution) {
+        if (gate.remove(execution)) {
+            processors.leave(execution);
+            ErrorGuard.untilMemory(execution::reportWaitForSlot); // first, so that its STARTED cannot overtake this
+            gate.requeue(execution);
+            checkWaiting(execution);
+        }
     }
 
     /// Starts a call that has waited and now holds a slot.

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.ErrorGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -79,6 +80,9 @@ final class Gate {
     private final AtomicInteger aside = new AtomicInteger();
 
     private final int lentMax;
+
+    /// The number of further calls that are set aside, and [keep][Execution#keepsSlot] their slots in any case.
+    private final AtomicInteger asideWithSlot = new AtomicInteger();
 
     private final Object room = new Object();
     private volatile boolean someoneWaitsForRoom;
@@ -169,27 +173,49 @@ final class Gate {
     /// Counts a call that has a slot, and waits for a processor.
     ///
     /// @return whether it must [#leave]
-    boolean setAside() {
+    boolean setAside(Execution execution) {
+        if (execution.keepsSlot()) {
+            asideWithSlot.incrementAndGet();
+            return false;
+        }
         return aside.incrementAndGet() <= lentMax;
     }
 
     /// Requests a slot for a call that was set aside, and now holds a processor. It goes before all others.
     Entry resume(Execution execution) {
+        if (execution.keepsSlot()) {
+            asideWithSlot.decrementAndGet();
+            return Entry.RUN;
+        }
         Entry entry = enterQueued(execution, Integer.MAX_VALUE);
         reentered.increment();
-        endAside();
+        endAside(execution);
         return entry;
     }
 
+    /// Queues a call that has been [removed][#remove] after [#resume], before the others of its priority.
+    void requeue(Execution execution) {
+        int priority = execution.priority();
+        before.removeIf(each -> each.execution.equals(execution));
+        counters.incrementAndGet(QUEUED);
+        execution.setBits(Lifecycle.WAITING);
+        ErrorGuard.untilMemory(() -> (priority >= 0 ? before : after)
+                .add(new Prioritized(execution, priority, Long.MIN_VALUE + arrivals.incrementAndGet())));
+        startWaiting();
+    }
+
     /// Stops counting a call that was set aside.
-    void endAside() {
-        if (aside.getAndDecrement() > lentMax) {
+    void endAside(Execution execution) {
+        if (execution.keepsSlot()) {
+            asideWithSlot.decrementAndGet();
+            leave();
+        } else if (aside.getAndDecrement() > lentMax) {
             leave();
         }
     }
 
     int aside() {
-        return aside.get();
+        return aside.get() + asideWithSlot.get();
     }
 
     private int lent() {

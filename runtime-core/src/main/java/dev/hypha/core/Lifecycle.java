@@ -104,6 +104,9 @@ abstract class Lifecycle implements Cancellation {
     /// Its unit no longer counts it.
     static final int LEFT_UNIT = 1 << 29;
 
+    /// The caller has taken the call back. It may have been between two queues then.
+    static final int TAKEN_BACK = 1 << 30;
+
     /// The children are being cancelled, for any reason.
     private static final int ANY_STOPPING = CANCELLING | EXPIRING | MOVING;
     /// The call must stop, for any reason.

@@ -172,7 +172,7 @@ final class Processors {
             drop(call, System.nanoTime());
             call.clearBits(Lifecycle.AWAITS_PROCESSOR);
         }
-        node.executions().gate().endAside();
+        node.executions().gate().endAside(call);
         leave(call);
         return true;
     }
@@ -276,6 +276,11 @@ final class Processors {
             queue.raiseHeapLimits(JvmReadings.OF_THIS_JVM.heapHasRoom(), now);
         });
         stuck.look(abandonedNow());
+        lateToBegin().forEach(node.executions()::requeue);
+    }
+
+    private synchronized List<Execution> lateToBegin() {
+        return queue.lateToBegin(System.nanoTime());
     }
 
     private void sampleEarly() {

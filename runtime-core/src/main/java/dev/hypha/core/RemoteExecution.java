@@ -317,8 +317,21 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     @Nullable
     Failure refusalToStart() {
+        if (has(TAKEN_BACK) && !has(ADOPTED)) {
+            return takenBack();
+        }
         // Nobody could take an adopted call back from a draining node.
         return has(ADOPTED) ? node.fencing().refusal(function, false) : node.refusalToStart(function, false);
+    }
+
+    /// Returns the call to its caller, now or when it reaches its next queue.
+    void takeBack() {
+        setBits(TAKEN_BACK);
+        boolean unusedGiven = giveBack(takenBack());
+    }
+
+    private Failure takenBack() {
+        return new Failure.NotStarted("it waited at " + node.id() + ", and another node has room");
     }
 
     /// Starts the call, because the caller has recorded the start.
@@ -345,6 +358,20 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
                     .send(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_FOR_PROCESSOR, callId, true));
         } else {
             clearBits(WAIT_TOLD);
+        }
+    }
+
+    @Override
+    boolean keepsSlot() {
+        return !session.knows(Features.PROCESSORS);
+    }
+
+    @Override
+    void reportWaitForSlot() {
+        if (!session.isClosed()) {
+            session.queued(this, CalleeSession.QUEUED_AGAIN);
+        } else if (detached()) {
+            setBits(ADOPTED); // its caller took it for started
         }
     }
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Calls that wait for a processor, on real threads. `BatchesSuite` has what every runtime shows of that.
 @Timeout(120)
@@ -278,5 +279,40 @@ class ComputingCallsTest {
             }
         }
         assertTrue(AT_ONCE_MAX.get() <= 2 * concurrency);
+    }
+
+    /// A call lends out its slot while it waits for a processor, and another one may keep that for hours.
+    @ParameterizedTest(name = "caller of today: {0}")
+    @ValueSource(booleans = {true, false})
+    void aCallWhoseSlotIsTakenWhileItWaitsForAProcessorStillRuns(boolean today) throws InterruptedException {
+        network.features = today ? Features.ALL : Features.ALL & ~Features.PROCESSORS;
+        Node caller =
+                listening(TestNodes.node("caller", new FakeTransport(network), NodeOptions.DEFAULT.withConcurrency(1)));
+        int count = Runtime.getRuntime().availableProcessors();
+        Node other = listening(
+                TestNodes.node("other", new FakeTransport(network), NodeOptions.DEFAULT.withConcurrency(count + 1)));
+        String ofCaller = "fills the caller " + today;
+        caller.detach(HeldFunctionsCalls.hold(ofCaller));
+        occupy(other);
+        IntStream.range(1, count).forEach(_ -> other.detach(ComputingCallsTestCalls.first(new int[1])));
+        Await.until(() -> processors(other).computing() == count);
+        connect(caller, other);
+        JoinHandle<String> call = caller.spawn(ComputingCallsTestCalls.first(new int[1]));
+        Await.until(() -> today
+                ? caller.peers().spawned().anyMatch(SpawnedCall::isQueuedThere)
+                : processors(other).waiting() == 1);
+        Gate slots = other.parts().executions().gate();
+        IntStream.rangeClosed(0, count).forEach(_ -> slots.reenter()); // as parents do whose children have ended
+        try {
+            HELD_NODES.clear();
+            Await.until(() -> processors(other).waiting() == 0);
+
+            HeldFunctions.gate(ofCaller).countDown();
+
+            assertEquals(today ? "0 on caller" : "0 on other", call.join());
+        } finally {
+            IntStream.rangeClosed(0, count).forEach(_ -> slots.leave());
+        }
+        Await.until(() -> slots.load() == 0 && processors(other).computing() == 0);
     }
 }

@@ -103,6 +103,7 @@ enum GoldenCallFrame {
     GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, CalleeSession.GOAWAY_CUTS_OFF, 0), null),
     QUEUED(new ControlFrame(FrameType.QUEUED, 0, 9), null),
     QUEUED_FOR_PROCESSOR(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_FOR_PROCESSOR, 9), null),
+    QUEUED_AGAIN(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_AGAIN, 9), null),
     ROOM_PROCESSOR(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_PROCESSOR, 0), null),
     ROOM_STUCK(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_STUCK, 0), null),
     ROOM_RECOVERED(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_RECOVERED, 0), null),
@@ -187,7 +188,7 @@ enum GoldenCallFrame {
             case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
-            case QUEUED_FOR_PROCESSOR, ROOM_PROCESSOR, ROOM_STUCK, ROOM_RECOVERED -> null;
+            case QUEUED_FOR_PROCESSOR, QUEUED_AGAIN, ROOM_PROCESSOR, ROOM_STUCK, ROOM_RECOVERED -> null;
             case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;
             default ->
                 flags == OutcomeFrame.SUCCESS

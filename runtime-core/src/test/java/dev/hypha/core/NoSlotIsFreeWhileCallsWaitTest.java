@@ -37,13 +37,22 @@ class NoSlotIsFreeWhileCallsWaitTest {
         network.features = today ? Features.ALL : 0;
         Random random = new Random(seed);
         start(2 + random.nextInt(3), random);
+        if (seed % 3 == 0) { // a busy machine makes any function look as if it computes
+            nodes.forEach(each -> each.parts()
+                    .functions()
+                    .get(HeldFunctionsCalls.HOLD.id())
+                    .profile()
+                    .expectComputing());
+        }
         try {
             for (int step = 0; step < (today ? STEPS : STEPS / 4); step++) {
                 act("seed " + seed + ", step " + step, random);
                 assertTrue(
                         Quiet.await(SETTLED, () -> running() == Math.min(slots, live.size())),
                         () -> "seed " + seed + ": " + running() + " of " + live.size() + " run on " + slots + " slots: "
-                                + live);
+                                + nodes.stream()
+                                        .map(NoSlotIsFreeWhileCallsWaitTest::describe)
+                                        .toList());
             }
         } finally {
             end();
@@ -135,5 +144,13 @@ class NoSlotIsFreeWhileCallsWaitTest {
                 .flatMap(each -> each.tasks().stream())
                 .mapToInt(each -> each.state() == TaskInfo.State.RUNNING ? 1 : 0)
                 .sum();
+    }
+
+    private static String describe(Node node) {
+        Gate gate = node.parts().executions().gate();
+        return node.id() + " " + gate.slots() + ", waiting: "
+                + gate.waiting().stream()
+                        .map(each -> "of " + each.caller() + (each.ticket == null ? "" : " with a processor"))
+                        .toList();
     }
 }

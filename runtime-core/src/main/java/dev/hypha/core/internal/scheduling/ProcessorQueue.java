@@ -27,6 +27,9 @@ public final class ProcessorQueue<C> {
     /// A caller that does not consent in this time loses its turns until it answers.
     private static final long ANSWER_NANOS = MILLISECONDS.toNanos(500);
 
+    /// Longer than a burst of new calls holds the slots, before these are set aside too.
+    private static final long BEGIN_NANOS = MILLISECONDS.toNanos(200);
+
     private final int processors;
     private final Effects<C> effects;
     private final WaitingLines<C> lines = new WaitingLines<>();
@@ -309,6 +312,16 @@ public final class ProcessorQueue<C> {
         watched.stream().filter(each -> each.state == Ticket.State.GRANTED).forEach(each -> calls.add(each.call));
         lines.all().forEach(line -> line.forEach(each -> calls.add(each.call)));
         return calls;
+    }
+
+    /// The calls that have held a processor for a while, and whose functions have not begun.
+    public List<C> lateToBegin(long now) {
+        return watched.stream()
+                .filter(each -> each.state == Ticket.State.RUNNING
+                        && each.activity() == Activity.STARTS
+                        && now - each.granted >= BEGIN_NANOS)
+                .map(each -> each.call)
+                .toList();
     }
 
     /// The abandoned calls that computed at the last sample.
