@@ -68,7 +68,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
+      <classifier>${boringssl.system}</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

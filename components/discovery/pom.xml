@@ -27,16 +27,25 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>dev.hypha</groupId>
+      <artifactId>slf4j-default</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-resolver-dns</artifactId>
+      <groupId>dev.hypha</groupId>
+      <artifactId>netty-shaded</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -32,8 +32,10 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.hypha</groupId>
+      <artifactId>jackson-default</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <!-- For its tables, which only programs with SQL load. -->
     <dependency>

@@ -23,7 +23,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /// Keeps a connection to one other node: connects, waits until the connection is lost, and connects again with
 /// increasing pauses. When a connection is renewed, the old one stays open until its calls have ended, and new calls
@@ -86,9 +85,13 @@ final class Peer implements AutoCloseable {
                 }
                 String error = String.valueOf(e.getMessage());
                 if (!error.equals(lastError)) {
-                    boolean serious = e.isFinal() || e.code() == TransportException.Code.DUPLICATE_NODE;
-                    LOG.atLevel(serious ? Level.WARN : Level.INFO)
-                            .log("node {} cannot reach {}: {}; it keeps trying", node.id(), endpoint, error);
+                    String line =
+                            "node " + node.id() + " cannot reach " + endpoint + ": " + error + "; it keeps trying";
+                    if (e.isFinal() || e.code() == TransportException.Code.DUPLICATE_NODE) {
+                        LOG.warn(line);
+                    } else {
+                        LOG.info(line);
+                    }
                 }
                 lastError = error;
                 refused = e.isFinal();

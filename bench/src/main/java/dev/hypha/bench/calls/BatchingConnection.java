@@ -1,9 +1,9 @@
 package dev.hypha.bench.calls;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.util.internal.PlatformDependent;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.channel.ChannelHandlerContext;
+import hypha.shaded.io.netty.handler.codec.ByteToMessageDecoder;
+import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;

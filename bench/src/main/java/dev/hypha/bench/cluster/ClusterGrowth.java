@@ -10,7 +10,7 @@ import dev.hypha.bench.support.Size;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.membership.MembershipOptions;
-import io.netty.util.internal.PlatformDependent;
+import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

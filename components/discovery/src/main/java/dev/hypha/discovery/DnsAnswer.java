@@ -1,15 +1,15 @@
 package dev.hypha.discovery;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.handler.codec.CorruptedFrameException;
-import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
-import io.netty.handler.codec.dns.DnsRawRecord;
-import io.netty.handler.codec.dns.DnsRecord;
-import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponse;
-import io.netty.handler.codec.dns.DnsResponseCode;
-import io.netty.handler.codec.dns.DnsSection;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBufUtil;
+import hypha.shaded.io.netty.handler.codec.CorruptedFrameException;
+import hypha.shaded.io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
+import hypha.shaded.io.netty.handler.codec.dns.DnsRawRecord;
+import hypha.shaded.io.netty.handler.codec.dns.DnsRecord;
+import hypha.shaded.io.netty.handler.codec.dns.DnsRecordType;
+import hypha.shaded.io.netty.handler.codec.dns.DnsResponse;
+import hypha.shaded.io.netty.handler.codec.dns.DnsResponseCode;
+import hypha.shaded.io.netty.handler.codec.dns.DnsSection;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

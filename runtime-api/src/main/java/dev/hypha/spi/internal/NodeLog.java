@@ -1,6 +1,7 @@
 package dev.hypha.spi.internal;
 
 import dev.hypha.spi.TaskBinding;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -13,10 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
-import org.slf4j.Marker;
-import org.slf4j.event.Level;
-import org.slf4j.helpers.LegacyAbstractLogger;
-import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.FormattingTuple;
 
 /// A logger for code that runs on a node's own threads. A separate thread writes its lines, so that a log that nobody
 /// reads does not stop heartbeats, timers and connections, whichever logging library the program uses.
@@ -24,7 +22,7 @@ import org.slf4j.helpers.MessageFormatter;
 /// While the log keeps up, the caller waits for each line, so lines keep their order and survive the end of the
 /// process. Once a line takes too long, callers do not wait until the log has caught up. Lines beyond the limit of the
 /// queue are dropped, and their number is logged.
-public final class NodeLog extends LegacyAbstractLogger {
+public final class NodeLog extends FormattingLogger {
     private static final long serialVersionUID = 1;
 
     private static final int LINES_MAX = 2_048;
@@ -51,7 +49,6 @@ public final class NodeLog extends LegacyAbstractLogger {
 
     NodeLog(Logger target) {
         this.target = target;
-        this.name = target.getName();
     }
 
     /// Returns the logger of a class.
@@ -116,13 +113,9 @@ public final class NodeLog extends LegacyAbstractLogger {
     }
 
     @Override
-    protected void handleNormalizedLoggingCall(
-            Level level,
-            @Nullable Marker marker,
-            String pattern,
-            Object @Nullable [] arguments,
-            @Nullable Throwable thrown) {
-        String whole = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
+    void log(Level level, FormattingTuple line) {
+        @Nullable Throwable thrown = line.getThrowable();
+        String whole = String.valueOf(line.getMessage());
         String text = whole.length() <= CHARS_MAX ? whole : whole.substring(0, CHARS_MAX) + "... (cut)";
         if (TaskBinding.CURRENT.isBound() && Thread.currentThread().isVirtual()) {
             log(level, text, thrown); // a function's thread may wait, and the line belongs to its task
@@ -138,16 +131,16 @@ public final class NodeLog extends LegacyAbstractLogger {
     private void log(Level level, String text, @Nullable Throwable thrown) {
         switch (level) {
             case ERROR -> target.error(text, thrown);
-            case WARN -> target.warn(text, thrown);
+            case WARNING -> target.warn(text, thrown);
             case INFO -> target.info(text, thrown);
             case DEBUG -> target.debug(text, thrown);
-            case TRACE -> target.trace(text, thrown);
+            default -> target.trace(text, thrown);
         }
     }
 
     @Override
-    protected @Nullable String getFullyQualifiedCallerName() {
-        return null;
+    public String getName() {
+        return target.getName();
     }
 
     @Override

@@ -1,15 +1,8 @@
 package dev.hypha.spi.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URLConnection;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +14,7 @@ public final class SharedApi {
             "dev.hypha.", "org.slf4j.", "org.apache.fory.", "io.opentelemetry.api.", "io.opentelemetry.context.");
     private static final String ANNOTATIONS = "com.fasterxml.jackson.annotation.";
     private static final String ANNOTATIONS_VERSION =
-            "META-INF/maven/com.fasterxml.jackson.core/jackson-annotations/pom.properties";
+            JarVersions.resource("com.fasterxml.jackson.core", "jackson-annotations");
 
     private SharedApi() {}
 
@@ -39,19 +32,6 @@ public final class SharedApi {
     }
 
     private static int minorVersion(@Nullable URL file) {
-        if (file == null) {
-            return 0;
-        }
-        try {
-            URLConnection connection = file.openConnection();
-            connection.setUseCaches(false); // a cached jar stays open
-            try (InputStream in = connection.getInputStream()) {
-                Matcher version =
-                        Pattern.compile("version=2\\.(\\d{1,3})").matcher(new String(in.readAllBytes(), UTF_8));
-                return version.find() ? Integer.parseInt(version.group(1)) : 0;
-            }
-        } catch (IOException e) {
-            return 0;
-        }
+        return JarVersions.read(file).map(JarVersions::minor).orElse(0);
     }
 }

@@ -3,8 +3,8 @@ package dev.hypha.transport.internal;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.IncomingFrame;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 
 /// The only object for incoming frames of a connection. It is reused for each frame.

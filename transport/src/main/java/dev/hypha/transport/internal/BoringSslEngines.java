@@ -3,12 +3,12 @@ package dev.hypha.transport.internal;
 import dev.hypha.security.SecurityProvider.Encryption;
 import dev.hypha.security.tls.TlsCredentials;
 import dev.hypha.security.tls.TlsEngines;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
+import hypha.shaded.io.netty.buffer.PooledByteBufAllocator;
+import hypha.shaded.io.netty.handler.ssl.ClientAuth;
+import hypha.shaded.io.netty.handler.ssl.OpenSsl;
+import hypha.shaded.io.netty.handler.ssl.SslContext;
+import hypha.shaded.io.netty.handler.ssl.SslContextBuilder;
+import hypha.shaded.io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -16,7 +16,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Uses BoringSSL, with Netty's native library. It is faster than the JDK's TLS, and available if
-/// `io.netty:netty-tcnative-boringssl-static` for this system is on the class path.
+/// `io.netty:netty-tcnative-boringssl-static` for this system is on the class path: see [BoringSslLibrary].
 ///
 /// Sessions cannot be resumed, because Netty issues no tickets for TLS 1.3 unless this is configured.
 public final class BoringSslEngines implements TlsEngines {
@@ -36,11 +36,14 @@ public final class BoringSslEngines implements TlsEngines {
 
     @Override
     public boolean isAvailable() {
-        return OpenSsl.isAvailable();
+        return BoringSslLibrary.IS_LOADED && OpenSsl.isAvailable();
     }
 
     @Override
     public Encryption with(TlsCredentials credentials, X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+        if (!isAvailable()) { // which loads the library
+            throw new IllegalStateException("BoringSSL is not available here; use the JDK's TLS");
+        }
         X509Certificate[] chain = credentials.chain().toArray(X509Certificate[]::new);
         SslContext accepting;
         SslContext connecting;

@@ -1,10 +1,10 @@
 package dev.hypha.transport.internal;
 
-import io.netty.buffer.AbstractByteBufAllocator;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.buffer.UnpooledDirectByteBuf;
-import io.netty.util.ResourceLeakDetector;
+import hypha.shaded.io.netty.buffer.AbstractByteBufAllocator;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.UnpooledByteBufAllocator;
+import hypha.shaded.io.netty.buffer.UnpooledDirectByteBuf;
+import hypha.shaded.io.netty.util.ResourceLeakDetector;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;

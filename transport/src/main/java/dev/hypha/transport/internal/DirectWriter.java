@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.NodeLog;
-import io.netty.channel.unix.FileDescriptor;
+import hypha.shaded.io.netty.channel.unix.FileDescriptor;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

@@ -1,9 +1,9 @@
 package dev.hypha.transport.internal;
 
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SingleThreadIoEventLoop;
+import hypha.shaded.io.netty.channel.IoEventLoop;
+import hypha.shaded.io.netty.channel.IoHandlerFactory;
+import hypha.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import hypha.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.Executor;
 
 /// Netty's event loops, which go on after an `Error`. Netty's own end with it, and their connections stay open and

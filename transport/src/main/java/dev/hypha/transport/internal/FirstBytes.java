@@ -5,10 +5,10 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireWriter;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.TransportException.Code;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.channel.ChannelFutureListener;
+import hypha.shaded.io.netty.channel.ChannelHandlerContext;
+import hypha.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.ByteBuffer;
 
 /// Checks the bytes of a peer until it is authenticated. Closes the connection if it sends more than any valid

@@ -2,8 +2,8 @@ package dev.hypha.transport.internal;
 
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.TransportException.Code;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;

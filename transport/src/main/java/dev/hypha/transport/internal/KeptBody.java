@@ -2,7 +2,7 @@ package dev.hypha.transport.internal;
 
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
-import io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBuf;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.CompositeByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.CompositeByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /// An outgoing message that is sent in chunks.

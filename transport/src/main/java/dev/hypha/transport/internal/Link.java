@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
-import io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 

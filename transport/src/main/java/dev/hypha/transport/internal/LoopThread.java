@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.NodeThread;
-import io.netty.util.concurrent.FastThreadLocalThread;
+import hypha.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,8 +1,8 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
-import io.netty.buffer.ByteBuf;
-import io.netty.util.internal.PlatformDependent;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Queue;

@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.NodeLog;
-import io.netty.util.internal.PlatformDependent;
+import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
 import java.util.PriorityQueue;
 import java.util.Queue;

@@ -1,20 +1,20 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.EventLoop;
-import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.unix.UnixChannel;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.util.UncheckedBooleanSupplier;
-import io.netty.util.concurrent.EventExecutor;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBufAllocator;
+import hypha.shaded.io.netty.buffer.Unpooled;
+import hypha.shaded.io.netty.channel.Channel;
+import hypha.shaded.io.netty.channel.ChannelHandlerContext;
+import hypha.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import hypha.shaded.io.netty.channel.ChannelOutboundBuffer;
+import hypha.shaded.io.netty.channel.EventLoop;
+import hypha.shaded.io.netty.channel.RecvByteBufAllocator;
+import hypha.shaded.io.netty.channel.unix.UnixChannel;
+import hypha.shaded.io.netty.handler.ssl.SslHandler;
+import hypha.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import hypha.shaded.io.netty.util.UncheckedBooleanSupplier;
+import hypha.shaded.io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -264,7 +264,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
         }
 
         @Override
-        public void reset(io.netty.channel.ChannelConfig config) {
+        public void reset(hypha.shaded.io.netty.channel.ChannelConfig config) {
             reads = 0;
             total = 0;
         }

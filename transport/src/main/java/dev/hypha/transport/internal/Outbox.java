@@ -3,7 +3,7 @@ package dev.hypha.transport.internal;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
-import io.netty.util.internal.PlatformDependent;
+import hypha.shaded.io.netty.util.internal.PlatformDependent;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

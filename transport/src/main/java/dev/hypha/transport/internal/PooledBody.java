@@ -3,8 +3,8 @@ package dev.hypha.transport.internal;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.OutgoingBody;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

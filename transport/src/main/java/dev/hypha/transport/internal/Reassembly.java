@@ -1,8 +1,8 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.transport.FrameType;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
-import io.netty.channel.SelectStrategy;
-import io.netty.util.IntSupplier;
+import hypha.shaded.io.netty.channel.SelectStrategy;
+import hypha.shaded.io.netty.util.IntSupplier;
 
 /// Decides whether an event loop without work sleeps, or yields and polls again.
 ///

@@ -1,7 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.SecurityRefusal;
-import io.netty.handler.ssl.NotSslRecordException;
+import hypha.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.NodeLog;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.ssl.SslHandler;
+import hypha.shaded.io.netty.channel.ChannelHandlerContext;
+import hypha.shaded.io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;

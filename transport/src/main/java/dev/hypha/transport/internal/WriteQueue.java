@@ -5,7 +5,7 @@ import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
 import dev.hypha.transport.TransportOptions;
-import io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

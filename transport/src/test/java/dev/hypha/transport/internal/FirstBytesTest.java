@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.security.SecurityRefusal;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
+import hypha.shaded.io.netty.buffer.ByteBuf;
+import hypha.shaded.io.netty.buffer.Unpooled;
+import hypha.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class FirstBytesTest {

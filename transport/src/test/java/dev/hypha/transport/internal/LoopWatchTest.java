@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.security.LogLines;
 import dev.hypha.testkit.internal.Await;
-import io.netty.channel.nio.NioIoHandler;
+import hypha.shaded.io.netty.channel.nio.NioIoHandler;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -2,8 +2,8 @@ package dev.hypha.transport.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.netty.channel.SelectStrategy;
-import io.netty.util.IntSupplier;
+import hypha.shaded.io.netty.channel.SelectStrategy;
+import hypha.shaded.io.netty.util.IntSupplier;
 import org.junit.jupiter.api.Test;
 
 class SpinningTest {

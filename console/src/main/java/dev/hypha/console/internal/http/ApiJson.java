@@ -21,6 +21,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.console.spi.ApiException;
+import dev.hypha.spi.internal.Iterables;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -77,7 +78,7 @@ public final class ApiJson {
                 if (each.getType() != Optional.class && (value.isNull() || value.isMissingNode())) {
                     throw ApiException.Kind.INVALID.because("the body needs the field '" + each.getName() + "'");
                 }
-                if (!holdsAnyJson(each) && value.valueStream().anyMatch(JsonNode::isNull)) {
+                if (!holdsAnyJson(each) && Iterables.stream(value).anyMatch(JsonNode::isNull)) {
                     throw ApiException.Kind.INVALID.because("the field '" + each.getName() + "' must not contain null");
                 }
             }

@@ -218,8 +218,12 @@ final class DriverSession {
                                     put(new Versioned<>(start.transition().next(), revision)));
             mayAdmit = schedule.waitsForTime(now);
         } catch (CoordinationException e) {
-            LOG.atLevel(PlanStore.isConflict(e) ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.WARN)
-                    .log("tasks could not start, and try again: {}", e.getMessage());
+            String line = "tasks could not start, and try again: " + e.getMessage();
+            if (PlanStore.isConflict(e)) {
+                LOG.debug(line);
+            } else {
+                LOG.warn(line);
+            }
         }
     }
 

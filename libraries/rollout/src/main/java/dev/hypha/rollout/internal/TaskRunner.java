@@ -283,7 +283,9 @@ final class TaskRunner {
         }
         for (RolloutEvent event : transition.events()) {
             Optional.ofNullable(event.details().get("stage")).ifPresent(stage -> MDC.put("stage", stage));
-            LOG.atInfo().log(event::text);
+            if (LOG.isInfoEnabled()) {
+                LOG.info(event.text());
+            }
             session.context().metrics().count(event);
         }
         return true;

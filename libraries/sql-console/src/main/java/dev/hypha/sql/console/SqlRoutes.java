@@ -9,6 +9,7 @@ import dev.hypha.console.spi.Route;
 import dev.hypha.security.Access;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
@@ -156,7 +157,7 @@ final class SqlRoutes {
             case BOOLEAN -> value.booleanValue();
             case NUMBER -> value.numberValue();
             case ARRAY ->
-                value.valueStream().<@Nullable Object>map(SqlRoutes::plain).toList();
+                Iterables.stream(value).<@Nullable Object>map(SqlRoutes::plain).toList();
             default ->
                 throw ApiException.Kind.INVALID.because(
                         "parameters is a list of texts, numbers, booleans, null, or lists of these");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.coordination.CoordinationException;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.spi.internal.OnceLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +93,8 @@ public final class UnknownFields {
     /// An element keeps its fields wherever it has moved. If it is missing while another one is new, it may have been
     /// changed or replaced, and only the program knows which.
     private void collectFromElements(JsonNode stored, JsonNode known, JsonNode update) {
-        List<JsonNode> unread = new ArrayList<>(known.valueStream().toList());
-        List<JsonNode> fresh = new ArrayList<>(update.valueStream().toList());
+        List<JsonNode> unread = new ArrayList<>(Iterables.stream(known).toList());
+        List<JsonNode> fresh = new ArrayList<>(Iterables.stream(update).toList());
         List<String> homeless = new ArrayList<>();
         for (JsonNode element : stored) {
             // A set may have changed its order.

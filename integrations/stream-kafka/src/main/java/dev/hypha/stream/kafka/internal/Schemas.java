@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.kafka.SchemaRegistry;
 import dev.hypha.text.RowFields;
@@ -100,8 +101,7 @@ public record Schemas(SchemaRegistry registry, String type, String query) {
         return new Entry(
                 id,
                 answer.path("schema").textValue(),
-                answer.path("references")
-                        .valueStream()
+                Iterables.stream(answer.path("references"))
                         .map(each -> path(each.path("subject").asText()) + "/versions/"
                                 + each.path("version").asInt())
                         .toList());

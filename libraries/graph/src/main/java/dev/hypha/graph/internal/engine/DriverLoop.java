@@ -21,7 +21,6 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Performs the effects of a [Driver]: communicates with the pool of workers and the checkpoint store. Runs on one
 /// thread.
@@ -213,7 +212,11 @@ public final class DriverLoop {
             String line = "execution " + execution + " has " + workers + " workers and begins "
                     + latest.map(it -> "after superstep " + it.barrier().superstep())
                             .orElse("from the beginning");
-            LOG.atLevel(execution == 0 ? Level.DEBUG : Level.INFO).log(line);
+            if (execution == 0) {
+                LOG.debug(line);
+            } else {
+                LOG.info(line);
+            }
             listener.note(line);
             // Must be handled before reports that the workers have already sent, which could not be
             // distinguished from those of the previous execution otherwise.

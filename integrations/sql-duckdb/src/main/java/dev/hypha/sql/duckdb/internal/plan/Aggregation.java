@@ -3,6 +3,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
 import java.util.ArrayList;
@@ -99,9 +100,8 @@ final class Aggregation {
             return;
         }
         Stream<JsonNode> meant = isByAll
-                ? items.items().valueStream()
-                : select.path("group_expressions")
-                        .valueStream()
+                ? Iterables.stream(items.items())
+                : Iterables.stream(select.path("group_expressions"))
                         .map(each -> items.byPosition(each)
                                 .or(() -> items.byAlias(each).stream()
                                         .findFirst()

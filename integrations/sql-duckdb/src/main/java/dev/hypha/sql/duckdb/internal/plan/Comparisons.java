@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.spi.Comparison;
 import dev.hypha.sql.spi.Comparison.Relation;
@@ -19,7 +20,7 @@ final class Comparisons {
             String type = each.path("type").asText();
             JsonNode left = each.path("left");
             JsonNode right = each.path("right");
-            List<JsonNode> children = each.path("children").valueStream().toList();
+            List<JsonNode> children = Iterables.stream(each.path("children")).toList();
             List<Candidate> candidates = switch (type) {
                 case "COMPARE_EQUAL" ->
                     List.of(new Candidate(left, Relation.ONE_OF, right), new Candidate(right, Relation.ONE_OF, left));

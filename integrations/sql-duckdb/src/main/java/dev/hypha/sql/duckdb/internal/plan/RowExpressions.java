@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
 import java.util.HashMap;
@@ -130,9 +131,7 @@ final class RowExpressions {
         if (!isOr && !Trees.is(condition, "CONJUNCTION_AND")) {
             return forNode(condition);
         }
-        List<JsonNode> parts = condition
-                .path("children")
-                .valueStream()
+        List<JsonNode> parts = Iterables.stream(condition.path("children"))
                 .flatMap(each -> implied(each).stream())
                 .toList();
         return isOr && parts.size() < condition.path("children").size()

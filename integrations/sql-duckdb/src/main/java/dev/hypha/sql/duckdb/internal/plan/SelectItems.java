@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.spi.internal.Iterables;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ record SelectItems(JsonNode items) {
     /// The items whose alias an expression is.
     List<JsonNode> byAlias(JsonNode expression) {
         Optional<String> name = Trees.bareName(expression);
-        return items.valueStream()
+        return Iterables.stream(items)
                 .filter(item -> name.equals(Optional.of(Trees.key(item.path("alias")))))
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.process.Session;
@@ -66,8 +67,7 @@ public final class Splitter {
     /// those of a subquery that is a value do not matter.
     private boolean keepsNames(JsonNode select) {
         return select.equals(query.tree())
-                || select.path("select_list")
-                        .valueStream()
+                || Iterables.stream(select.path("select_list"))
                         .allMatch(item -> Trees.has(item, "alias") || item.has("column_names"))
                 || Trees.all(query.tree())
                         .anyMatch(node -> node.has("subquery_type")

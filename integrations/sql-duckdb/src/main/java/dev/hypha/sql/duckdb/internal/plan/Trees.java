@@ -3,6 +3,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,8 +69,7 @@ final class Trees {
     private static Stream<JsonNode> within(JsonNode top, Predicate<JsonNode> isEntered) {
         List<JsonNode> found = new ArrayList<>(List.of(top));
         for (int at = 0; at < found.size(); at++) {
-            found.get(at)
-                    .valueStream()
+            Iterables.stream(found.get(at))
                     .filter(JsonNode::isContainerNode)
                     .filter(isEntered)
                     .forEach(found::add);
@@ -87,9 +87,7 @@ final class Trees {
     /// The conditions that must all hold; none for a missing condition.
     static List<JsonNode> conjuncts(JsonNode condition) {
         if (is(condition, "CONJUNCTION_AND")) {
-            return condition
-                    .path("children")
-                    .valueStream()
+            return Iterables.stream(condition.path("children"))
                     .flatMap(each -> conjuncts(each).stream())
                     .toList();
         }

@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +18,10 @@ final class UsedColumns {
         Set<String> names = new HashSet<>();
         Trees.all(tree).forEach(node -> {
             Stream.of("column_names", "using_columns")
-                    .flatMap(field -> node.path(field).valueStream())
+                    .flatMap(field -> Iterables.stream(node.path(field)))
                     .forEach(name -> names.add(Trees.key(name)));
             JsonNode path = node.path("qualified_name").path("path"); // name.upper() looks like a function of a schema
-            path.valueStream().limit(Math.max(0, path.size() - 1)).forEach(name -> names.add(Trees.key(name)));
+            Iterables.stream(path).limit(Math.max(0, path.size() - 1)).forEach(name -> names.add(Trees.key(name)));
         });
         return references.stream().anyMatch(each -> takesAll(tree, each))
                 ? columns
