@@ -281,4 +281,43 @@ class AvroFormatTest {
                 """.formatted(file));
         assertHas(assertThrows(StreamException.class, spec::dryRun), expected);
     }
+
+    record Times(Optional<LocalDate> bornOn, LocalDateTime changed, List<LocalTime> opens) {}
+
+    record Numbers(int bornOn, Instant changed, List<Long> opens) {}
+
+    @Test
+    void timesOfDebeziumAreTimesOrNumbersAsTheEventHasThem() throws IOException {
+        KafkaFormat format = AvroFormat.of(schema(record("Row", """
+                {'name':'born_on','type':['null',{'type':'int','connect.name':'io.debezium.time.Date'}]},
+                {'name':'changed','type':{'type':'long','connect.name':'io.debezium.time.MicroTimestamp'}},
+                {'name':'opens','type':{'type':'array','items':{'type':'long','connect.name':'io.debezium.time.MicroTime'}}}""")));
+        byte[] bytes = hex("0206 04 020a00");
+
+        assertEquals(
+                new Numbers(3, Instant.ofEpochSecond(0, 2000), List.of(5L)),
+                reader(format, Numbers.class).read(bytes));
+        assertEquals(
+                new Times(
+                        Optional.of(LocalDate.of(1970, 1, 4)),
+                        LocalDateTime.of(1970, 1, 1, 0, 0, 0, 2000),
+                        List.of(LocalTime.ofNanoOfDay(5000))),
+                reader(format, Times.class).read(bytes));
+    }
+
+    @Test
+    void aHeaderNamesTheSchemaByIdOrGuid() throws IOException {
+        try (FakeRegistry registry = new FakeRegistry()) {
+            registry.add("t-value", "AVRO", USER);
+            KafkaFormat.Reader<User> reader = reader(AvroFormat.in(registry.client()), User.class);
+            byte[] guid = hex("01 0000000000000000 0000000000000001");
+
+            assertEquals(new User(7, "a"), reader.readWithId(hex("0e0261"), guid));
+            assertEquals(new User(0, "abc"), reader.readWithId(hex("0006616263"), hex("0000000001")));
+            assertEquals(new User(7, "a"), reader.readWithId(hex("0000000001 0e0261"), guid));
+            assertHas(
+                    assertThrows(IllegalArgumentException.class, () -> reader.readWithId(hex("0e0261"), hex("01"))),
+                    "neither an id nor a GUID");
+        }
+    }
 }

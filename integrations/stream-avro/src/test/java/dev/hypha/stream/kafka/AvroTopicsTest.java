@@ -41,11 +41,14 @@ class AvroTopicsTest {
         String input = broker.topic(1);
         String output = broker.topic(1);
         try (var producer = broker.cluster.producer(Map.of())) {
-            for (String value : List.of(
-                    "000000000102610e02", "00000000010261", "00000000010263808080801002", "000000000102620e04")) {
+            for (String value : List.of("000000000102610e02", "00000000010261", "00000000010263808080801002")) {
                 producer.send(new ProducerRecord<>(input, HexFormat.of().parseHex(value)))
                         .get();
             }
+            ProducerRecord<byte[], byte[]> withHeader =
+                    new ProducerRecord<>(input, HexFormat.of().parseHex("02620e04"));
+            withHeader.headers().add("__value_schema_id", HexFormat.of().parseHex("01" + "00".repeat(15) + "01"));
+            producer.send(withHeader).get();
         }
         try (FakeRegistry registry = new FakeRegistry()) {
             registry.add(input + "-value", "AVRO", VIEW);

@@ -29,6 +29,14 @@ public interface KafkaFormat {
         /// @throws IllegalArgumentException if the bytes are broken, with the reason
         /// @throws IOException if they cannot be read now; the partition waits, and they are read again
         V read(byte[] bytes) throws IOException;
+
+        /// Reads one whose record names its schema in a header, as Confluent's clients can. It fails as the other
+        /// method.
+        ///
+        /// @param schemaId the value of `__key_schema_id` or `__value_schema_id`
+        default V readWithId(byte[] bytes, byte[] schemaId) throws IOException {
+            return read(bytes);
+        }
     }
 
     /// Writes keys or values.

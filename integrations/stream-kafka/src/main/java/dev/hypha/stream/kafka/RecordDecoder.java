@@ -11,9 +11,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /// Turns records into the events of an input: their values, or whole [KafkaRecord]s. Not thread safe.
 final class RecordDecoder<T> {
+    /// The headers in which Confluent's clients can name the schemas.
+    static final String KEY_HEADER = "__key_schema_id";
+
+    static final String VALUE_HEADER = "__value_schema_id";
+
     private final KafkaFormat.Reader<?> values;
 
     /// Empty unless the events are whole records.
@@ -73,14 +80,23 @@ final class RecordDecoder<T> {
             throw new IllegalArgumentException(
                     "it has no value (set skip-tombstones to ignore such records, or read them as KafkaRecord)");
         }
-        return values.read(record.value());
+        return read(values, record.value(), record.headers().lastHeader(VALUE_HEADER));
+    }
+
+    private static Object read(KafkaFormat.Reader<?> reader, byte[] bytes, @Nullable Header schemaId)
+            throws IOException {
+        return schemaId == null || schemaId.value() == null
+                ? reader.read(bytes)
+                : reader.readWithId(bytes, schemaId.value());
     }
 
     private KafkaRecord<?, ?> whole(ConsumerRecord<byte[], byte[]> record, KafkaFormat.Reader<?> keyReader)
             throws IOException {
         Optional<?> key;
         try {
-            key = record.key() == null ? Optional.empty() : Optional.of(keyReader.read(record.key()));
+            key = record.key() == null
+                    ? Optional.empty()
+                    : Optional.of(read(keyReader, record.key(), record.headers().lastHeader(KEY_HEADER)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("its key does not fit: " + e.getMessage(), e);
         }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 
 /// Turns the results of an output into records. Not thread safe.
 @FunctionalInterface
@@ -50,16 +51,28 @@ interface RecordEncoder<T> {
         KafkaFormat.Writer<Object> values = formats.values().writer(parts.value(), topic + "-value");
         return result -> {
             KafkaRecord<?, ?> record = (KafkaRecord<?, ?>) result;
+            byte[] key = record.key().isPresent() ? keys.write(record.key().get()) : null;
+            byte[] value =
+                    record.value().isPresent() ? values.write(record.value().get()) : null;
             return new ProducerRecord<>(
                     topic,
                     null,
                     record.timestamp().map(Instant::toEpochMilli).orElse(null),
-                    record.key().isPresent() ? keys.write(record.key().get()) : null,
-                    record.value().isPresent() ? values.write(record.value().get()) : null,
+                    key,
+                    value,
                     record.headers().stream()
+                            .filter(header ->
+                                    !(header.name().equals(RecordDecoder.KEY_HEADER) && hasOwnId(formats.keys(), key)))
+                            .filter(header -> !(header.name().equals(RecordDecoder.VALUE_HEADER)
+                                    && hasOwnId(formats.values(), value)))
                             .<Header>map(header -> new RecordHeader(
                                     header.name(), header.value().orElse(null)))
                             .toList());
         };
+    }
+
+    /// Consumers would prefer the id in a header that the record has kept from its source.
+    private static boolean hasOwnId(KafkaFormat format, byte @Nullable [] written) {
+        return !(format instanceof PlainFormat) && written != null && written.length > Integer.BYTES && written[0] == 0;
     }
 }

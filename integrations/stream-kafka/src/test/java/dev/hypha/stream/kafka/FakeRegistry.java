@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -66,6 +67,7 @@ public final class FakeRegistry implements AutoCloseable {
                 .put("subject", subject)
                 .put("id", id)
                 .put("version", id)
+                .put("guid", new UUID(0, id).toString())
                 .put("schema", schema);
         if (!type.equals("AVRO")) {
             entry.put("schemaType", type);
@@ -96,7 +98,8 @@ public final class FakeRegistry implements AutoCloseable {
     private Optional<ObjectNode> find(HttpExchange exchange) throws IOException {
         String[] path = exchange.getRequestURI().getPath().split("/", -1);
         if (path[1].equals("schemas")) {
-            return last(has("id", path[3])).map(each -> each.deepCopy().without(List.of("subject", "id", "version")));
+            return last(has(path[2].equals("guids") ? "guid" : "id", path[3]))
+                    .map(each -> each.deepCopy().without(List.of("subject", "id", "version")));
         } else if (exchange.getRequestMethod().equals("GET")) {
             return last(has("subject", path[2]).and(path[4].equals("latest") ? _ -> true : has("version", path[4])));
         }

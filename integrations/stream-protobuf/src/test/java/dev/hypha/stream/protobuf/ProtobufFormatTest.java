@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.SourceContext;
+import com.google.protobuf.StructProto;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.WrappersProto;
@@ -103,7 +104,10 @@ class ProtobufFormatTest {
     private static FileDescriptor file(String text) {
         try {
             return FileDescriptor.buildFrom(TextFormat.parse(text, FileDescriptorProto.class), new FileDescriptor[] {
-                TimestampProto.getDescriptor(), DurationProto.getDescriptor(), WrappersProto.getDescriptor()
+                TimestampProto.getDescriptor(),
+                DurationProto.getDescriptor(),
+                WrappersProto.getDescriptor(),
+                StructProto.getDescriptor()
             });
         } catch (IOException | DescriptorValidationException e) {
             throw new AssertionError(e);
@@ -260,5 +264,37 @@ class ProtobufFormatTest {
                 sources: {in: {type: kafka, servers: 'localhost:1', topic: a, value-format: %1$s}}
                 sinks: {out: {type: kafka, servers: 'localhost:1', topic: b, value-format: %1$s}}
                 """.formatted("{type: protobuf, descriptor-file: '" + file + "', message: " + message + "}"));
+    }
+
+    record Labelled(Map<String, String> labels) {}
+
+    record Size(long count, List<Double> weights, Optional<String> unit) {}
+
+    record Sized(Size labels) {}
+
+    record Text(String stringValue) {}
+
+    record Fields(Map<String, Text> fields) {}
+
+    record Mirrored(Fields labels) {}
+
+    @Test
+    void aStructIsAMapOrARecordOfItsValuesOrItsOwnFields() throws IOException {
+        KafkaFormat format = ProtobufFormat.of(file("""
+                name: "item.proto" syntax: "proto3" dependency: "google/protobuf/struct.proto"
+                message_type { name: "Item" field { name: "labels" number: 1 type_name: ".google.protobuf.Struct" } }
+                """).findMessageTypeByName("Item"));
+        byte[] bytes = hex("0a0a 0a08 0a0161 1203 1a0162");
+        Mirrored mirrored = new Mirrored(new Fields(Map.of("a", new Text("b"))));
+        Sized sized = new Sized(new Size(3, List.of(0.5), Optional.empty()));
+
+        assertEquals(mirrored, reader(format, Mirrored.class).read(bytes));
+        assertArrayEquals(bytes, writer(format, Mirrored.class).write(mirrored));
+        assertEquals(
+                new Labelled(Map.of("a", "b")), reader(format, Labelled.class).read(bytes));
+        assertArrayEquals(bytes, writer(format, Labelled.class).write(new Labelled(Map.of("a", "b"))));
+        assertEquals(
+                sized,
+                reader(format, Sized.class).read(writer(format, Sized.class).write(sized)));
     }
 }

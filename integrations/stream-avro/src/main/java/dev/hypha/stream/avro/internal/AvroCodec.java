@@ -4,6 +4,7 @@ import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.kafka.KafkaFormat;
 import dev.hypha.stream.kafka.SchemaRegistry;
+import dev.hypha.stream.kafka.internal.EventPart;
 import dev.hypha.stream.kafka.internal.Framing;
 import dev.hypha.stream.kafka.internal.ResultPart;
 import dev.hypha.stream.kafka.internal.SchemaCache;
@@ -28,17 +29,36 @@ public record AvroCodec(Optional<SchemaRegistry> registry, Optional<Supplier<Sch
     public <V> Reader<V> reader(DataType<V> type, EventFormat fields) {
         EventJson<V> events = new EventJson<>(type, fields);
         Optional<Schema> expected = own.map(Supplier::get);
-        boolean isSealed = type.raw().isSealed();
+        EventPart part = EventPart.of(type, fields);
         if (registry.isEmpty()) {
-            AvroToJson only = new AvroToJson(expected.orElseThrow(), expected.orElseThrow(), isSealed);
+            AvroToJson only = new AvroToJson(expected.orElseThrow(), expected.orElseThrow(), part);
             return bytes -> event(events, only.convert(bytes, 0));
         }
         Schemas schemas = schemas();
         SchemaCache<AvroToJson> converters = new SchemaCache<>(id -> {
             Schema written = parse(schemas, schemas.withId(id));
-            return new AvroToJson(written, expected.orElse(written), isSealed);
+            return new AvroToJson(written, expected.orElse(written), part);
         });
-        return bytes -> event(events, converters.get(Framing.id(bytes)).convert(bytes, Framing.BYTES));
+        return new Reader<>() {
+            @Override
+            public V read(byte[] bytes) throws IOException {
+                return event(events, converters.get(Framing.id(bytes)).convert(bytes, Framing.BYTES));
+            }
+
+            @Override
+            public V readWithId(byte[] bytes, byte[] schemaId) throws IOException {
+                try {
+                    return event(
+                            events, converters.get(Framing.idInHeader(schemaId)).convert(bytes, 0));
+                } catch (IllegalArgumentException byHeader) {
+                    try {
+                        return read(bytes); // the header may have been copied from another record
+                    } catch (IllegalArgumentException byPrefix) {
+                        throw byHeader;
+                    }
+                }
+            }
+        };
     }
 
     private static <V> V event(EventJson<V> events, byte[] json) {

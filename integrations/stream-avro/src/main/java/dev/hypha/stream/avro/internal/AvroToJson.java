@@ -2,6 +2,7 @@ package dev.hypha.stream.avro.internal;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.hypha.stream.kafka.internal.EventPart;
 import dev.hypha.stream.kafka.internal.ResultPart;
 import dev.hypha.text.RowFields;
 import java.io.ByteArrayOutputStream;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericFixed;
@@ -27,14 +29,18 @@ final class AvroToJson {
 
     private final Schema written;
     private final Schema expected;
+    private final EventPart event;
+
+    /// Whether the name of the outer record chooses an alternative of the event.
     private final boolean isSealed;
+
     private GenericDatumReader<@Nullable Object> reader;
 
-    /// @param isSealed whether the name of the outer record chooses an alternative of the event
-    AvroToJson(Schema written, Schema expected, boolean isSealed) {
+    AvroToJson(Schema written, Schema expected, EventPart event) {
         this.written = written;
         this.expected = expected;
-        this.isSealed = isSealed;
+        this.event = event;
+        this.isSealed = event.raw().isSealed();
         this.reader = new GenericDatumReader<>(written, expected, LogicalValues.MODEL);
     }
 
@@ -47,7 +53,7 @@ final class AvroToJson {
             if (!in.isEnd()) {
                 throw new IOException("bytes are left after its end");
             }
-            write(expected, value, isSealed, out);
+            write(expected, value, event, isSealed, out);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // A reader that has failed keeps its place in the schema, and would begin the next value there.
             reader = new GenericDatumReader<>(written, expected, LogicalValues.MODEL);
@@ -63,14 +69,15 @@ final class AvroToJson {
         return json.toByteArray();
     }
 
-    private static void write(Schema schema, @Nullable Object value, boolean isAlternative, JsonGenerator out)
+    private static void write(
+            Schema schema, @Nullable Object value, EventPart part, boolean isAlternative, JsonGenerator out)
             throws IOException {
         if (value != null && schema.isUnion()) {
             long kinds = schema.getTypes().stream()
                     .filter(each -> each.getType() == Schema.Type.RECORD || each.getType() == Schema.Type.ENUM)
                     .count();
             Schema branch = schema.getTypes().get(LogicalValues.MODEL.resolveUnion(schema, value));
-            write(branch, value, isAlternative || kinds > 1, out);
+            write(branch, value, part, isAlternative || kinds > 1, out);
             return;
         }
         switch (value) {
@@ -82,14 +89,19 @@ final class AvroToJson {
                 }
                 for (Schema.Field field : schema.getFields()) {
                     out.writeFieldName(field.name());
-                    write(field.schema(), record.get(field.pos()), false, out);
+                    write(
+                            field.schema(),
+                            record.get(field.pos()),
+                            part.alternative(schema.getName()).field(field.name()),
+                            false,
+                            out);
                 }
                 out.writeEndObject();
             }
             case Collection<?> elements -> {
                 out.writeStartArray();
                 for (Object element : elements) {
-                    write(schema.getElementType(), element, false, out);
+                    write(schema.getElementType(), element, part.element(), false, out);
                 }
                 out.writeEndArray();
             }
@@ -97,7 +109,7 @@ final class AvroToJson {
                 out.writeStartObject();
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
                     out.writeFieldName(String.valueOf(entry.getKey()));
-                    write(schema.getValueType(), entry.getValue(), false, out);
+                    write(schema.getValueType(), entry.getValue(), part.element(), false, out);
                 }
                 out.writeEndObject();
             }
@@ -113,7 +125,14 @@ final class AvroToJson {
             case Float number -> out.writeNumber(number);
             case Double number -> out.writeNumber(number);
             case BigDecimal number -> out.writeNumber(number);
-            case Number whole -> out.writeNumber(whole.longValue());
+            case Number whole -> {
+                Optional<?> time = ConnectTimes.of(schema, whole.longValue(), part.raw());
+                if (time.isPresent()) {
+                    out.writeString(time.get().toString());
+                } else {
+                    out.writeNumber(whole.longValue());
+                }
+            }
             default -> out.writeString(value.toString());
         }
     }

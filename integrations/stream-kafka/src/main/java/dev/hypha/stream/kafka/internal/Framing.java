@@ -2,8 +2,10 @@ package dev.hypha.stream.kafka.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.UUID;
 
 /// What the clients of a schema registry put before a key or value: a zero, and the id of its schema in four bytes.
+/// Newer ones can put that into a header instead, or a one and the GUID of the schema.
 public final class Framing {
     public static final int BYTES = 1 + Integer.BYTES;
 
@@ -16,11 +18,25 @@ public final class Framing {
     /// The id of the schema.
     ///
     /// @throws IllegalArgumentException if the bytes have no id
-    public static int id(byte[] bytes) {
+    public static SchemaId id(byte[] bytes) {
         if (!isPresent(bytes)) {
             throw new IllegalArgumentException("it does not begin with a zero and the id of a schema");
         }
-        return ByteBuffer.wrap(bytes).getInt(1);
+        return new SchemaId(Integer.toString(ByteBuffer.wrap(bytes).getInt(1)), false);
+    }
+
+    /// The id of the schema in a header.
+    ///
+    /// @throws IllegalArgumentException if the header has no id
+    public static SchemaId idInHeader(byte[] header) {
+        if (isPresent(header)) {
+            return id(header);
+        }
+        if (header.length < 1 + 2 * Long.BYTES || header[0] != 1) {
+            throw new IllegalArgumentException("the header for its schema has neither an id nor a GUID");
+        }
+        ByteBuffer guid = ByteBuffer.wrap(header).position(1);
+        return new SchemaId(new UUID(guid.getLong(), guid.getLong()).toString(), true);
     }
 
     public static void write(int id, ByteArrayOutputStream out) {

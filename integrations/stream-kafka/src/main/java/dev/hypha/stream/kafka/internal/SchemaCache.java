@@ -16,19 +16,19 @@ public final class SchemaCache<V> {
         /// Asks the registry.
         ///
         /// @throws IllegalArgumentException if such records are broken
-        V load(int id) throws IOException;
+        V load(SchemaId id) throws IOException;
     }
 
     private final Loader<V> loader;
-    private final Map<Integer, V> known = new HashMap<>();
-    private final Map<Integer, IllegalArgumentException> refused = new HashMap<>();
+    private final Map<SchemaId, V> known = new HashMap<>();
+    private final Map<SchemaId, IllegalArgumentException> refused = new HashMap<>();
     private long clearedAt = System.nanoTime();
 
     public SchemaCache(Loader<V> loader) {
         this.loader = loader;
     }
 
-    public V get(int id) throws IOException {
+    public V get(SchemaId id) throws IOException {
         V found = known.get(id);
         if (found != null) {
             return found;

@@ -31,15 +31,16 @@ public record Schemas(SchemaRegistry registry, String type, String query) {
     /// The schema that a record names.
     ///
     /// @throws IllegalArgumentException if the registry has no such schema of this type
-    public Entry withId(int id) throws IOException {
-        Optional<JsonNode> found = id < 0 ? Optional.empty() : ask("/schemas/ids/" + id + query, Optional.empty());
+    public Entry withId(SchemaId id) throws IOException {
+        Optional<JsonNode> found =
+                id.text().startsWith("-") ? Optional.empty() : ask(id.path() + query, Optional.empty());
         if (found.isEmpty()) {
             throw new IllegalArgumentException("it names the schema " + id + ", which " + registry + " does not have");
         } else if (!typeOf(found.get()).equals(type)) {
             throw new IllegalArgumentException(
                     "its schema " + id + " is " + RowFields.shown(typeOf(found.get())) + ", and not " + type);
         }
-        return entry(id, found.get());
+        return entry(id.isGuid() ? found.get().path("id").asInt() : Integer.parseInt(id.text()), found.get());
     }
 
     /// The newest schema of a subject. Like a missing topic, a missing subject makes the job wait.

@@ -56,6 +56,7 @@ final class JsonToMessage {
                         .setField(only, value(only, part))
                         .build();
             }
+            case JSON -> Structs.hasOwnFields(type, part) ? record(type, part) : Structs.of(type, part);
             case NONE -> record(type, part);
         };
     }

@@ -8,9 +8,11 @@ import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.kafka.KafkaFormat;
 import dev.hypha.stream.kafka.SchemaRegistry;
+import dev.hypha.stream.kafka.internal.EventPart;
 import dev.hypha.stream.kafka.internal.Framing;
 import dev.hypha.stream.kafka.internal.ResultPart;
 import dev.hypha.stream.kafka.internal.SchemaCache;
+import dev.hypha.stream.kafka.internal.SchemaId;
 import dev.hypha.stream.kafka.internal.Schemas;
 import dev.hypha.stream.spi.EventJson;
 import java.io.ByteArrayOutputStream;
@@ -29,6 +31,7 @@ public record ProtobufCodec(Optional<SchemaRegistry> registry, Supplier<Descript
     public <V> Reader<V> reader(DataType<V> type, EventFormat fields) {
         EventJson<V> events = new EventJson<>(type, fields);
         Descriptor descriptor = message.get();
+        EventPart part = EventPart.of(type, fields);
         Optional<MessageIndexes> own = Optional.of(MessageIndexes.of(descriptor));
         Optional<SchemaCache<Optional<MessageIndexes>>> positions = schemas()
                 .map(schemas -> new SchemaCache<>(
@@ -38,7 +41,7 @@ public record ProtobufCodec(Optional<SchemaRegistry> registry, Supplier<Descript
             try {
                 // No message begins with a zero, because no field has that number.
                 if (Framing.isPresent(bytes)) {
-                    int id = Framing.id(bytes);
+                    SchemaId id = Framing.id(bytes);
                     in.skipRawBytes(Framing.BYTES);
                     MessageIndexes named = MessageIndexes.read(in);
                     // Protobuf would read most messages of another type without a failure.
@@ -50,7 +53,7 @@ public record ProtobufCodec(Optional<SchemaRegistry> registry, Supplier<Descript
                 }
                 DynamicMessage read = DynamicMessage.parseFrom(descriptor, in);
                 in.checkLastTagWas(0);
-                byte[] json = MessageToJson.convert(read);
+                byte[] json = MessageToJson.convert(read, part);
                 return events.read(json, 0, json.length);
             } catch (InvalidProtocolBufferException e) {
                 throw new IllegalArgumentException(
