@@ -140,26 +140,26 @@ final class SettingsReader {
     }
 
     private Optional<Receiver> receiver(Options options) {
-        Optional<String> webhook = optional(options, "webhook");
-        Optional<String> alertmanager = optional(options, "alertmanager");
+        List<String> keys = Stream.of("webhook", "chat", "alertmanager")
+                .filter(each -> optional(options, each).isPresent())
+                .toList();
         Optional<Path> tokenFile = optional(options, "token-file").map(folder::resolve);
         Finding.Severity least = severity(options, Finding.Severity.UNUSUAL);
         boolean insecure = options.flag("insecure", false);
         tokenFile
                 .filter(it -> !Files.isReadable(it) || Files.isDirectory(it))
                 .ifPresent(it -> options.problem("token-file", "cannot be read: " + it));
-        if (webhook.isPresent() == alertmanager.isPresent()) {
-            options.problem("webhook", "or alertmanager must be set, and only one of them");
+        if (keys.size() != 1) {
+            options.problem("webhook", "or chat or alertmanager must be set, and only one of them");
             return Optional.empty();
         }
-        String key = webhook.isPresent() ? "webhook" : "alertmanager";
+        String key = keys.getFirst();
         return url(options, key, options.text(key)).map(url -> {
             if (!insecure && !url.getScheme().equalsIgnoreCase("https") && !Loopback.isHost(url.getHost())) {
                 options.problem(
                         key, "would reach " + url.getHost() + " unencrypted; use https, or add 'insecure: true'");
             }
-            return new Receiver(
-                    webhook.isPresent() ? Receiver.Kind.WEBHOOK : Receiver.Kind.ALERTMANAGER, url, tokenFile, least);
+            return new Receiver(Receiver.Kind.valueOf(key.toUpperCase(Locale.ROOT)), url, tokenFile, least);
         });
     }
 

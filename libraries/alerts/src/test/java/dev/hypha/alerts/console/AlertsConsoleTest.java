@@ -1,5 +1,6 @@
 package dev.hypha.alerts.console;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -254,6 +255,26 @@ class AlertsConsoleTest {
             assertTrue(shown.call().isEmpty());
         } finally {
             server.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aChatGetsOnlyTheTextAndItsRefusalsAreShownAndObeyed() throws Exception {
+        webhook.status = 403;
+        try (TestConsole console = new TestConsole(
+                cluster.client(), failing, "receivers: [{chat: '" + webhook.url() + "?key=sesame123'}]")) {
+            failing.add("disk");
+            Await.until(() -> console.get("overview").toString().contains("status 403 'Answer to /hook?key=***'"));
+            webhook.status = 429;
+            Await.until(() -> console.get("overview").toString().contains("a pause of 300 s"));
+            failing.clear();
+            var _ = console.await("disk", "ended");
+
+            assertEquals(
+                    1,
+                    webhook.requests.stream().filter(it -> it.status() == 429).count());
+            assertEquals(1, webhook.requests.getFirst().body().size());
+            assertHas(webhook.requests.getFirst().body().path("text").asText(), "Alert in ");
         }
     }
 }

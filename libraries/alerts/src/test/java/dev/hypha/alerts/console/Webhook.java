@@ -1,5 +1,7 @@
 package dev.hypha.alerts.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.hypha.alerts.internal.AlertJson;
@@ -28,7 +30,11 @@ final class Webhook implements AutoCloseable {
                         exchange.getRequestHeaders().getFirst("Authorization"),
                         AlertJson.MAPPER.readTree(exchange.getRequestBody()),
                         answer));
-                exchange.sendResponseHeaders(answer, -1);
+                if (answer == 429) {
+                    exchange.getResponseHeaders().add("Retry-After", "300");
+                }
+                exchange.sendResponseHeaders(answer, 0);
+                exchange.getResponseBody().write(("Answer to\n" + exchange.getRequestURI()).getBytes(UTF_8));
             }
         });
         server.start();

@@ -16,13 +16,23 @@ public record Messages(String cluster, Optional<URI> console) {
     /// The alert as the REST API has it, with the cluster, a link, and a `text` as chat services expect it.
     byte[] webhook(Alert alert) {
         ObjectNode body = AlertJson.MAPPER.valueToTree(alert);
-        String text = (alert.state() == Alert.State.ENDED ? "Ended in " : "Alert in ") + cluster + ": " + alert.title()
-                + ". " + alert.reason();
-        // Chat services take angle brackets for links and mentions, and a reason may quote an exception.
-        body.put("text", text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+        body.put("text", text(alert));
         body.put("cluster", cluster);
         body.put("url", link(alert).orElse(null));
         return AlertJson.bytes(body);
+    }
+
+    /// Only the `text`, with the link.
+    byte[] chat(Alert alert) {
+        return AlertJson.bytes(
+                Map.of("text", text(alert) + link(alert).map(it -> "\n" + it).orElse("")));
+    }
+
+    private String text(Alert alert) {
+        String text = (alert.state() == Alert.State.ENDED ? "Ended in " : "Alert in ") + cluster + ": " + alert.title()
+                + ". " + alert.reason();
+        // Chat services take angle brackets for links and mentions, and a reason may quote an exception.
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
     /// The labels are an alert's identity in Alertmanager.

@@ -18,6 +18,8 @@ public record Receiver(Kind kind, URI url, Optional<Path> tokenFile, Finding.Sev
     /// The protocol.
     public enum Kind {
         WEBHOOK,
+        /// Gets only the text, because some chat services refuse other fields.
+        CHAT,
         ALERTMANAGER
     }
 

@@ -8,7 +8,6 @@ import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.SecretFiles;
 import dev.hypha.transport.Backoff;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +16,7 @@ import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +48,10 @@ public final class Sender implements AutoCloseable {
     private final BackgroundLoop loop;
     private volatile boolean isClosed;
     private volatile Optional<String> problem = Optional.empty();
+    private Optional<String> logged = Optional.empty();
+
+    /// @param details may differ with each request, so a change of them is not logged
+    private record Trouble(String why, String details, Duration pause) {}
 
     /// What Alertmanager was last told of an open alert.
     private record Shown(Map<String, String> labels, Instant at) {}
@@ -72,18 +76,19 @@ public final class Sender implements AutoCloseable {
     }
 
     private Duration send() throws InterruptedException {
-        Optional<String> failure = sendAll()
-                .map(why -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + why
-                        + "; they are sent again until it does");
+        Optional<Trouble> failure = sendAll();
         if (isClosed) {
             return BackgroundLoop.END; // closing has broken the request
         }
-        if (!failure.equals(problem)) {
-            failure.ifPresent(LOG::warn);
+        problem = failure.map(it -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + it.why
+                + it.details + "; they are sent again until it does");
+        if (!failure.map(Trouble::why).equals(logged)) {
+            problem.ifPresent(LOG::warn);
         }
-        problem = failure;
+        logged = failure.map(Trouble::why);
         if (failure.isPresent()) {
-            Thread.sleep(backoff.next()); // a pause of the loop would end with each new alert
+            // A pause of the loop would end with each new alert.
+            Thread.sleep(Collections.max(List.of(backoff.next(), failure.get().pause)));
             return Duration.ZERO;
         }
         backoff.reset();
@@ -91,29 +96,44 @@ public final class Sender implements AutoCloseable {
     }
 
     /// An alert that the receiver refuses does not hold up the others.
-    private Optional<String> sendAll() throws InterruptedException {
-        Optional<String> failure = Optional.empty();
+    private Optional<Trouble> sendAll() throws InterruptedException {
+        Optional<Trouble> failure = Optional.empty();
         for (Alert alert : alerts.get()) {
             if (!deliveries.isDue(receiver, alert) && !needsRepeat(alert)) {
                 continue;
             }
             try {
-                int status = receiver.kind() == Receiver.Kind.WEBHOOK
-                        ? post(receiver.url(), alert, messages.webhook(alert))
-                        : show(alert);
-                if (status / 100 == 2) {
+                Answer answer = switch (receiver.kind()) {
+                    case WEBHOOK -> post(receiver.url(), alert, messages.webhook(alert));
+                    case CHAT -> post(receiver.url(), alert, messages.chat(alert));
+                    case ALERTMANAGER -> show(alert);
+                };
+                if (answer.confirms()) {
                     deliveries.confirm(receiver, alert);
                 } else {
-                    failure = Optional.of("it answers with status " + status);
+                    failure = Optional.of(refusal(answer));
+                }
+                if (answer.retryAfter().isPositive()) {
+                    break;
                 }
             } catch (IOException e) {
-                return Optional.of(
-                        e instanceof FileSystemException
-                                ? FileTrouble.of(e)
-                                : "it does not answer (" + e.getClass().getSimpleName() + ")");
+                String why = e instanceof FileSystemException
+                        ? FileTrouble.of(e)
+                        : "it does not answer (" + e.getClass().getSimpleName() + ")";
+                return Optional.of(new Trouble(why, "", Duration.ZERO));
             }
         }
         return failure;
+    }
+
+    private Trouble refusal(Answer answer) {
+        String said = answer.start().isEmpty() ? "" : " '" + answer.start() + "'";
+        if (answer.retryAfter().isPositive()) {
+            said += ", and asks for a pause of " + answer.retryAfter().toSeconds() + " s";
+        } else if (answer.status() == 400 && receiver.kind() == Receiver.Kind.WEBHOOK) {
+            said += " (for a service that takes only a text, write 'chat' instead of 'webhook')";
+        }
+        return new Trouble("it answers with status " + answer.status(), said, answer.retryAfter());
     }
 
     private boolean needsRepeat(Alert alert) {
@@ -128,7 +148,7 @@ public final class Sender implements AutoCloseable {
                 || last.at.plus(REPEAT).isBefore(Instant.now());
     }
 
-    private int show(Alert alert) throws IOException, InterruptedException {
+    private Answer show(Alert alert) throws IOException, InterruptedException {
         Instant now = Instant.now();
         Map<String, String> labels = messages.labels(alert);
         List<Object> body = new ArrayList<>();
@@ -138,14 +158,14 @@ public final class Sender implements AutoCloseable {
             body.add(messages.alertmanager(alert, last.labels, now));
         }
         URI url = URI.create(receiver.url().toString().replaceFirst("(/api/v2/alerts)?/?$", "/api/v2/alerts"));
-        int status = post(url, alert, AlertJson.bytes(body));
-        if (status / 100 == 2) {
+        Answer answer = post(url, alert, AlertJson.bytes(body));
+        if (answer.confirms()) {
             shown.compute(alert.id(), (_, _) -> alert.state() == Alert.State.OPEN ? new Shown(labels, now) : null);
         }
-        return status;
+        return answer;
     }
 
-    private int post(URI url, Alert alert, byte[] body) throws IOException, InterruptedException {
+    private Answer post(URI url, Alert alert, byte[] body) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
@@ -156,10 +176,7 @@ public final class Sender implements AutoCloseable {
                     "Authorization",
                     "Bearer " + SecretFiles.token(receiver.tokenFile().get()).orElse(""));
         }
-        // The body is not read, so one that never ends holds up nothing.
-        HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        response.body().close();
-        return response.statusCode();
+        return Answer.of(http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream()));
     }
 
     @Override
