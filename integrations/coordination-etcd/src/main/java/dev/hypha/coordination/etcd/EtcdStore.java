@@ -13,10 +13,12 @@ import java.util.Map;
 final class EtcdStore implements SharedStore {
     private final Gateway gateway;
     private final String prefix;
+    private final QuotaWatch quota;
 
     EtcdStore(StoreAccess access) {
         gateway = new Gateway(access);
         prefix = access.namespace() + "/";
+        quota = new QuotaWatch(gateway);
     }
 
     @Override
@@ -43,6 +45,7 @@ final class EtcdStore implements SharedStore {
 
     @Override
     public void close() {
+        quota.close();
         gateway.close();
     }
 }

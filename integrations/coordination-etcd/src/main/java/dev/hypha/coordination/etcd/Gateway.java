@@ -92,6 +92,18 @@ final class Gateway implements AutoCloseable {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.resolve("/v3/" + path))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
         login.ifPresent(value -> request.header("Authorization", value));
+        return send(request);
+    }
+
+    /// The metrics of the present member, in the text of Prometheus. They need no user.
+    String metrics() throws IOException {
+        return new String(
+                send(HttpRequest.newBuilder(endpoints.get(current.get()).resolve("/metrics")))
+                        .body(),
+                StandardCharsets.UTF_8);
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) throws IOException {
         // The timeout of a request would end with its headers.
         CompletableFuture<HttpResponse<byte[]>> response =
                 client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());

@@ -144,6 +144,10 @@ final class Connections implements AutoCloseable {
         String text = String.valueOf(failure.getMessage());
         if (text.matches("(WRONGPASS|NOAUTH).*")) {
             return text + "; check coordination.redis.username and password-file";
+        } else if (text.matches("(?i)ERR unknown command .config.*")) {
+            return "HYP-COORD-014 it has no command CONFIG, so Hypha cannot check that it loses no write. Managed services"
+                    + " such as ElastiCache hide that command, and do not qualify; set coordination.algorithm to raft or"
+                    + " etcd, or run one Redis server yourself";
         } else if (text.matches("(NOPERM|ERR unknown command).*")) {
             return text + "; allow CONFIG GET, INFO, EVAL, and reading and writing " + access.namespace() + ":*";
         }

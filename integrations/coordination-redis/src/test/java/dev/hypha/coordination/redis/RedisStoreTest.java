@@ -1,5 +1,7 @@
 package dev.hypha.coordination.redis;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.coordination.spi.SharedStore;
@@ -122,6 +124,15 @@ class RedisStoreTest extends SharedStoreContract {
             assertRefused("allow CONFIG GET", () -> use(settings));
             settings.put("url", "rediss://localhost:" + port);
             assertRefused("SSLHandshakeException", () -> use(settings));
+        }
+    }
+
+    @Test
+    void aServiceWithoutConfigIsRefusedWithWhatToUseInstead() throws IOException {
+        try (RedisServer managed = new RedisServer(folder, "--rename-command", "CONFIG", "hidden")) {
+            assertHas(
+                    assertThrows(IOException.class, () -> use(Map.of("url", managed.url()))),
+                    "do not qualify; set coordination.algorithm");
         }
     }
 }

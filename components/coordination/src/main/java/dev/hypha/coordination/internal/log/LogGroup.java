@@ -251,8 +251,10 @@ public final class LogGroup<C, R> implements Group<C, R> {
         return true;
     }
 
+    /// A large state waits for as many bytes of entries, so that its snapshots do not multiply what the store receives.
     private void snapshotIfDue(Leadership own) {
-        if (reader.bytes() >= settings.snapshotBytes() && (uploading == null || !uploading.isAlive())) {
+        long distance = Math.max(settings.snapshotBytes(), (reader.snapshotParts() - 1L) * PART_BYTES);
+        if (reader.bytes() >= distance && (uploading == null || !uploading.isAlive())) {
             byte[] state = replica.snapshot();
             Manifest manifest = new Manifest(
                     reader.applied(),
@@ -261,7 +263,7 @@ public final class LogGroup<C, R> implements Group<C, R> {
                     LogFormat.checksum(state, state.length));
             // The entries since the previous snapshot stay, so that followers need not load this one.
             long firstKept = reader.snapshotIndex();
-            reader.snapshotTaken(manifest.index());
+            reader.snapshotTaken(manifest.index(), manifest.parts());
             uploading = Thread.ofPlatform()
                     .daemon()
                     .name(thread.getName() + "-snapshot")

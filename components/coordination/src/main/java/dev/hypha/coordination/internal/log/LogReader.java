@@ -31,6 +31,7 @@ final class LogReader<C, R> {
     private volatile long bytes;
 
     private long snapshotIndex;
+    private int snapshotParts;
 
     LogReader(SharedStore.Log log, Replica<C, R> replica) {
         this.log = log;
@@ -53,7 +54,13 @@ final class LogReader<C, R> {
         return snapshotIndex;
     }
 
-    void snapshotTaken(long index) {
+    /// The number of parts of the newest snapshot, or 0.
+    int snapshotParts() {
+        return snapshotParts;
+    }
+
+    void snapshotTaken(long index, int parts) {
+        snapshotParts = parts;
         snapshotIndex = index;
         bytes = 0;
     }
@@ -61,7 +68,7 @@ final class LogReader<C, R> {
     void reset() {
         replica.reset();
         applied = 0;
-        snapshotTaken(0);
+        snapshotTaken(0, 0);
     }
 
     /// Applies the entries up to the head. It reads its own last one again, to see that the store has the same past.
@@ -72,7 +79,8 @@ final class LogReader<C, R> {
         Optional<Manifest> manifest = head.manifest().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Manifest.of(head.manifest().get()));
-        manifest.filter(newest -> newest.index() > snapshotIndex).ifPresent(newest -> snapshotTaken(newest.index()));
+        manifest.filter(newest -> newest.index() > snapshotIndex)
+                .ifPresent(newest -> snapshotTaken(newest.index(), newest.parts()));
         if (applied == 0 && manifest.isPresent()) {
             load(manifest.get());
         }
