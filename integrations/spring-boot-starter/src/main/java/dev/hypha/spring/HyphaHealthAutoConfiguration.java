@@ -7,8 +7,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.AvailabilityState;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -45,13 +43,6 @@ public final class HyphaHealthAutoConfiguration {
     @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
     ReadinessStateHealthIndicator readinessStateHealthIndicator(
             ApplicationAvailability availability, HyphaRuntime runtime) {
-        return new ReadinessStateHealthIndicator(availability) {
-            @Override
-            protected AvailabilityState getState(ApplicationAvailability application) {
-                return runtime.whyNotReady().isEmpty()
-                        ? application.getReadinessState()
-                        : ReadinessState.REFUSING_TRAFFIC;
-            }
-        };
+        return new ReadinessStateHealthIndicator(new NodeAvailability(availability, runtime));
     }
 }

@@ -7,7 +7,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.context.PropertyMapping;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ContextCustomizerFactories;
 
@@ -21,9 +20,8 @@ import org.springframework.test.context.ContextCustomizerFactories;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Import({TestClusterBeans.class, TestDurableBeans.class})
-@ContextCustomizerFactories(ClusterPreloader.class)
+@ContextCustomizerFactories({ClusterPreloader.class, ClusterSize.class})
 @ExtendWith(ClusterRepair.class)
-@PropertyMapping("hypha.test")
 public @interface AutoConfigureTestCluster {
     /// The number of workers, which are called `node-1`, `node-2` and so on.
     ///
