@@ -112,11 +112,12 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- ./hypha trial keeps its reports where a build does not overwrite them. -->
     <test.reports>${project.build.directory}/surefire-reports</test.reports>
+    <!-- That of the toolchain. -->
+    <java.command>java</java.command>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- The binaries that tests use; profiles choose those of other systems. -->
     <postgres.system>linux-amd64</postgres.system>
-    <boringssl.system>linux-x86_64</boringssl.system>
     <!-- Most tests end before the optimizing compiler pays off. Modules with lock-free code or cryptography
          clear this. The third option prefers the serial collector, unless the user chooses another. The last three
          leave the interpreter sooner, and save the collections while classes load. -->
@@ -139,6 +140,7 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <endive.version>1.0.0</endive.version>
     <jackson.version>2.22.4</jackson.version>
+    <jackson3.version>3.1.8</jackson3.version>
     <javapoet.version>0.22.0</javapoet.version>
     <jacoco.version>0.8.15</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -162,6 +164,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <hiero.version>0.76.1</hiero.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -620,7 +623,7 @@
         <version>3.3.0</version>
         <configuration>
           <discoverToolchains>true</discoverToolchains>
-          <version>[25,26)</version>
+          <version>[25,)</version>
         </configuration>
         <executions>
           <execution>
@@ -827,7 +830,6 @@
       </activation>
       <properties>
         <postgres.system>linux-arm64v8</postgres.system>
-        <boringssl.system>linux-aarch_64</boringssl.system>
       </properties>
     </profile>
 
@@ -856,7 +858,6 @@
       </activation>
       <properties>
         <postgres.system>darwin-arm64v8</postgres.system>
-        <boringssl.system>osx-aarch_64</boringssl.system>
       </properties>
     </profile>
 
@@ -870,7 +871,6 @@
       </activation>
       <properties>
         <postgres.system>darwin-amd64</postgres.system>
-        <boringssl.system>osx-x86_64</boringssl.system>
       </properties>
     </profile>
 
@@ -883,7 +883,17 @@
       </activation>
       <properties>
         <postgres.system>windows-amd64</postgres.system>
-        <boringssl.system>windows-x86_64</boringssl.system>
+      </properties>
+    </profile>
+
+    <!-- No toolchain is selected if Maven's own JDK fits, and the PATH may have another Java. -->
+    <profile>
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <java.command>${java.home}/bin/java</java.command>
       </properties>
     </profile>
 

@@ -15,10 +15,6 @@
   <name>Hypha :: stream-protobuf</name>
   <description>Protobuf for the keys and values of Kafka's records</description>
 
-  <properties>
-    <protobuf.version>4.36.2</protobuf.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

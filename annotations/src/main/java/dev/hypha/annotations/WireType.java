@@ -10,6 +10,10 @@ import java.lang.annotation.Target;
 ///
 /// Records, enums, sealed hierarchies, collections and the JDK's value types do not need this annotation. A plain
 /// class needs it: with it, the author states that the fields are the whole value.
+///
+/// A marked class or record can also be the value of an `Object`, or of an interface or abstract class that is not
+/// sealed. Mark such an interface itself if all its implementations are in other modules. [WireTypes] marks classes
+/// that you cannot change.
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)

@@ -19,6 +19,9 @@ final class CatalogueWriter {
     /// The suffix of the names of these classes.
     static final String SUFFIX = "Catalogue";
 
+    /// That of the catalogues of listed types.
+    static final String TYPES_SUFFIX = "_WireTypes";
+
     private static final TypeName ANY = WildcardTypeName.subtypeOf(Object.class);
 
     private final Elements elements;
@@ -37,9 +40,10 @@ final class CatalogueWriter {
 
     /// Writes the class.
     TypeSpec write() {
-        return TypeSpec.classBuilder(model.generated(SUFFIX))
+        return TypeSpec.classBuilder(model.catalogue())
                 .addJavadoc(
-                        "The functions of [$T], for runtimes to find. Generated; do not edit.",
+                        "The $L of [$T], for runtimes to find. Generated; do not edit.",
+                        model.listed().isEmpty() ? "functions" : "types",
                         ClassName.get(model.owner()))
                 .addAnnotations(CallsWriter.generated(elements))
                 .addAnnotations(Suppress.warnings(warnings))

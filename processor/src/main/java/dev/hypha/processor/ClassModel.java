@@ -9,11 +9,12 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
-/// A class that declares functions.
+/// A class that declares functions, or lists types.
 ///
 /// @param owner the class
 /// @param functions its functions, in the order of their declaration
-record ClassModel(TypeElement owner, List<FunctionModel> functions) {
+/// @param listed the types that its annotations list, with all that they contain
+record ClassModel(TypeElement owner, List<FunctionModel> functions, Map<String, TypeElement> listed) {
     ClassModel {
         functions = List.copyOf(functions);
     }
@@ -23,6 +24,11 @@ record ClassModel(TypeElement owner, List<FunctionModel> functions) {
     ClassName generated(String suffix) {
         ClassName name = ClassName.get(owner);
         return ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + suffix);
+    }
+
+    /// The name of its catalogue.
+    ClassName catalogue() {
+        return generated(listed.isEmpty() ? CatalogueWriter.SUFFIX : CatalogueWriter.TYPES_SUFFIX);
     }
 
     /// Whether the class and all enclosing classes are public.
@@ -47,7 +53,7 @@ record ClassModel(TypeElement owner, List<FunctionModel> functions) {
 
     /// The application's types in all signatures, sorted by name.
     Map<String, TypeElement> wireTypes() {
-        Map<String, TypeElement> all = new TreeMap<>();
+        Map<String, TypeElement> all = new TreeMap<>(listed);
         functions.forEach(each -> all.putAll(each.signature().applicationTypes()));
         return all;
     }

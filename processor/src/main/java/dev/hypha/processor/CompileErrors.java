@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// more.
 final class CompileErrors {
     private final List<Problem> found = new ArrayList<>();
+    private final List<Problem> notes = new ArrayList<>();
     private boolean incomplete;
 
     /// Fails the compilation.
@@ -45,6 +46,7 @@ final class CompileErrors {
 
     /// Prints the errors, in the order in which they were found.
     void print(Messager messager) {
+        notes.forEach(each -> messager.printNote(each.message));
         for (Problem each : found) {
             if (each.where == null) {
                 messager.printError(each.message);
@@ -52,6 +54,15 @@ final class CompileErrors {
                 messager.printError(each.message, each.where);
             }
         }
+    }
+
+    void addAll(CompileErrors others) {
+        found.addAll(others.found);
+    }
+
+    /// Adds errors that are shown, and do not fail the compilation.
+    void addAsNotes(CompileErrors others) {
+        notes.addAll(others.found);
     }
 
     private record Problem(@Nullable Element where, String message) {}

@@ -67,6 +67,8 @@ public final class DistributedFunctionProcessor extends AbstractProcessor {
         pending.removeIf(each -> current.generate(each, round.processingOver()));
         if (round.processingOver()) {
             current.finish();
+        } else if (pending.isEmpty()) {
+            current.generateListed();
         }
         return true;
     }

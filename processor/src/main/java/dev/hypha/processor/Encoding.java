@@ -1,5 +1,6 @@
 package dev.hypha.processor;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import java.util.Locale;
 import java.util.Map;
@@ -109,7 +110,9 @@ sealed interface Encoding {
 
         @Override
         public CodeBlock read() {
-            return CodeBlock.of("($T) in.readValue()", TypeNames.plain(type));
+            return TypeNames.plain(type).equals(ClassName.OBJECT)
+                    ? CodeBlock.of("in.readValue()")
+                    : CodeBlock.of("($T) in.readValue()", TypeNames.plain(type));
         }
 
         @Override

@@ -1,11 +1,15 @@
 package dev.hypha.processor;
 
+import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeSpec;
 import dev.hypha.annotations.DistributedFunction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.Messager;
@@ -25,6 +29,8 @@ final class Generation {
     private final Filer filer;
     private final Messager messager;
     private final Codecs codecs;
+    private final WireRules rules;
+    private final TypeCatalogues typeCatalogues;
     private final FunctionChecker checker;
     private final FunctionIds ids = new FunctionIds(FunctionModel::id);
     private final IndexWriter index;
@@ -38,7 +44,9 @@ final class Generation {
         filer = environment.getFiler();
         messager = environment.getMessager();
         codecs = new Codecs(elements, types);
-        checker = new FunctionChecker(elements, types, WireRules.of(elements, types, codecs));
+        rules = WireRules.of(elements, types, codecs);
+        typeCatalogues = new TypeCatalogues(rules);
+        checker = new FunctionChecker(elements, types, rules);
         lock = LockFile.of(environment.getOptions());
         index = new IndexWriter(filer, elements);
         discoverCodecs(environment.getOptions().getOrDefault(DistributedFunctionProcessor.CODECS, ""));
@@ -57,9 +65,10 @@ final class Generation {
         print(problems);
     }
 
-    /// Notes the codecs among the classes of a round.
+    /// Notes the codecs and the listed types among the classes of a round.
     void discover(RoundEnvironment round) {
         codecs.discover(round.getRootElements());
+        rules.listed().discover(round.getRootElements());
     }
 
     /// Checks a class, and generates its sources.
@@ -81,10 +90,20 @@ final class Generation {
         declared.forEach(each -> ids.add(each, problems));
         functions.addAll(declared);
         if (!problems.incomplete()) {
-            write(new ClassModel(owner, declared), problems);
+            write(new ClassModel(owner, declared, Map.of()), problems);
         }
         print(problems);
         return true;
+    }
+
+    /// Generates the catalogues of listed types, after those of the functions.
+    void generateListed() {
+        CompileErrors problems = new CompileErrors();
+        Set<String> reached = functions.stream()
+                .flatMap(each -> each.signature().applicationTypes().keySet().stream())
+                .collect(Collectors.toSet());
+        typeCatalogues.next(reached, problems).forEach(each -> writeCatalogue(each, List.of(), problems));
+        print(problems);
     }
 
     /// Writes the files that belong to the whole compilation.
@@ -93,8 +112,8 @@ final class Generation {
             return;
         }
         CompileErrors problems = new CompileErrors();
-        LockCheck check = new LockCheck(elements, types, functions, problems);
-        boolean partial = !index.kept().isEmpty();
+        LockCheck check = new LockCheck(elements, types, rules, functions, problems);
+        boolean partial = index.kept().stream().anyMatch(each -> !each.endsWith(CatalogueWriter.TYPES_SUFFIX));
         lock.ifPresent(each -> each.update(check, partial, problems));
         print(problems);
         index.write();
@@ -110,8 +129,12 @@ final class Generation {
     private void write(ClassModel model, CompileErrors problems) {
         CallsWriter calls = new CallsWriter(elements, types, model);
         write(calls.write(), model.owner(), problems);
+        writeCatalogue(model, calls.constants(), problems);
+    }
+
+    private void writeCatalogue(ClassModel model, List<CodeBlock> descriptors, CompileErrors problems) {
         CatalogueWriter catalogue =
-                new CatalogueWriter(elements, model, new Deprecations(elements).of(model), calls.constants());
+                new CatalogueWriter(elements, model, new Deprecations(elements).of(model), descriptors);
         write(catalogue.write(), model.owner(), problems);
         index.add(model);
     }

@@ -33,7 +33,7 @@ final class IndexWriter {
     /// Adds a generated catalogue.
     void add(ClassModel model) {
         String home = elements.getPackageOf(model.owner()).getQualifiedName().toString();
-        String name = model.generated(CatalogueWriter.SUFFIX).simpleName();
+        String name = model.catalogue().simpleName();
         names.add(home.isEmpty() ? name : home + "." + name);
         origins.add(model.owner());
     }

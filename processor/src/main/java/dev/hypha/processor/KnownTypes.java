@@ -43,8 +43,18 @@ final class KnownTypes {
             "java.util.UUID",
             "java.util.concurrent.TimeUnit");
 
-    private static final Set<String> MUTABLE_VALUES =
-            Set.of("java.lang.StringBuilder", "java.util.BitSet", "java.util.Date");
+    private static final Set<String> MUTABLE_VALUES = Set.of(
+            "java.lang.StringBuilder",
+            "java.nio.ByteBuffer",
+            "java.sql.Date",
+            "java.sql.Time",
+            "java.sql.Timestamp",
+            "java.util.BitSet",
+            "java.util.Date");
+
+    /// Immutable, but they go through the codec in local calls too, as it checks their classes.
+    private static final Set<String> CHECKED_VALUES =
+            Set.of("java.lang.Number", "java.net.Inet4Address", "java.net.Inet6Address", "java.net.InetAddress");
 
     private static final Set<String> RUNTIME_TYPES = Set.of(
             "dev.hypha.ChannelAddress",
@@ -55,6 +65,8 @@ final class KnownTypes {
             "java.lang.StackTraceElement");
 
     private static final Set<String> CONTAINERS = Set.of(
+            "java.util.AbstractMap.SimpleEntry",
+            "java.util.AbstractMap.SimpleImmutableEntry",
             "java.util.ArrayDeque",
             "java.util.ArrayList",
             "java.util.Collection",
@@ -68,6 +80,7 @@ final class KnownTypes {
             "java.util.LinkedList",
             "java.util.List",
             "java.util.Map",
+            "java.util.Map.Entry",
             "java.util.NavigableMap",
             "java.util.NavigableSet",
             "java.util.Optional",
@@ -103,6 +116,8 @@ final class KnownTypes {
             "java.util.SortedMap",
             "java.util.SortedSet");
 
+    static final String OBJECT = "java.lang.Object";
+
     /// The reference to a shared value.
     static final String SHARED = "dev.hypha.Shared";
 
@@ -118,7 +133,10 @@ final class KnownTypes {
 
     /// Whether a class is one of these types, and its values contain no other values.
     static boolean isValue(String name) {
-        return VALUES.contains(name) || MUTABLE_VALUES.contains(name) || RUNTIME_TYPES.contains(name);
+        return VALUES.contains(name)
+                || MUTABLE_VALUES.contains(name)
+                || CHECKED_VALUES.contains(name)
+                || RUNTIME_TYPES.contains(name);
     }
 
     /// Whether a class of the JDK is one of these types, and its values cannot be changed.

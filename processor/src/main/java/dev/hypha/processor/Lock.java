@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 record Lock(List<Entry> functions, SortedMap<String, TypeShape> types) {
     private static final String HEADER =
             "# The functions and types that nodes built elsewhere rely on. Written by the compiler; keep it with the sources.";
-    private static final Pattern FUNCTION = Pattern.compile("function ([^\\s(]+)(\\(.*\\)\\S+) version (\\d{1,9})");
-    private static final Pattern TYPE = Pattern.compile("type (\\S+) (record|class|enum|sealed)\\((.*)\\)");
+    private static final Pattern FUNCTION = Pattern.compile("function ([^\\s(]+)(\\(.*\\).+) version (\\d{1,9})");
+    private static final Pattern TYPE = Pattern.compile("type (\\S+) (record|class|enum|sealed|open)\\((.*)\\)");
 
     Lock {
         functions = functions.stream()

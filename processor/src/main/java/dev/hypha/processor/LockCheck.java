@@ -8,6 +8,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
+import org.jspecify.annotations.Nullable;
 
 /// Compares the functions of a compilation with the recorded ones, and reports changes that break nodes built
 /// elsewhere.
@@ -17,14 +18,14 @@ final class LockCheck {
 
     private final Elements elements;
     private final Types types;
-    private final TypeText text;
+    private final WireRules rules;
     private final List<FunctionModel> functions;
     private final CompileErrors problems;
 
-    LockCheck(Elements elements, Types types, List<FunctionModel> functions, CompileErrors problems) {
+    LockCheck(Elements elements, Types types, WireRules rules, List<FunctionModel> functions, CompileErrors problems) {
         this.elements = elements;
         this.types = types;
-        this.text = new TypeText(elements);
+        this.rules = rules;
         this.functions = functions;
         this.problems = problems;
     }
@@ -33,9 +34,11 @@ final class LockCheck {
     Lock current() {
         TreeMap<String, TypeShape> shapes = new TreeMap<>();
         for (FunctionModel function : functions) {
-            function.signature()
-                    .applicationTypes()
-                    .forEach((name, type) -> shapes.put(name, TypeShape.of(type, types, text)));
+            function.signature().applicationTypes().forEach((name, type) -> {
+                if (rules.libraries().listedFor(type).isEmpty()) {
+                    shapes.put(name, TypeShape.of(type, types, rules));
+                }
+            });
         }
         return new Lock(functions.stream().map(Lock.Entry::of).toList(), shapes);
     }
@@ -52,10 +55,18 @@ final class LockCheck {
         }
         recorded.types().forEach((name, shape) -> {
             TypeShape now = current.types().get(name);
-            if (now != null && !shape.allows(now)) {
+            if (now != null && !shape.allows(now.withStillExisting(shape, this::isMarkedElsewhere))) {
                 compare(name, shape, now, recorded);
             }
         });
+    }
+
+    /// Whether a class is marked although this compilation may not have seen it, as when only a part is compiled.
+    private boolean isMarkedElsewhere(String name) {
+        @Nullable TypeElement type = elements.getTypeElement(name.replace('$', '.'));
+        return type != null
+                && rules.listed().isMarked(type)
+                && rules.text().wireName(type).equals(name);
     }
 
     private void compare(Lock.Entry gone, Lock recorded, boolean partial) {
@@ -118,7 +129,7 @@ final class LockCheck {
     private static String rule(TypeShape shape) {
         return switch (shape.kind()) {
             case "enum" -> "constants can only be added";
-            case "sealed" -> "subtypes can only be added";
+            case "sealed", "open" -> "subtypes can only be added";
             default -> "components can only be added";
         };
     }

@@ -4,6 +4,7 @@ import dev.hypha.annotations.WireType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import javax.lang.model.element.Element;
@@ -14,6 +15,8 @@ import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+import org.jspecify.annotations.Nullable;
 
 /// Checks everything that a function's types contain. Collects the application's types, and reports each type that
 /// cannot be sent to other machines, with the path to it.
@@ -29,7 +32,13 @@ final class TypeWalk {
     private boolean writable = true;
     private boolean withinShared;
 
-    /// @param function the method whose types are walked; generated code will be in its package
+    /// Whether the walk has left the signature for a listed type, whose type arguments are not known.
+    private boolean withinListed;
+
+    /// The package of the class in [dev.hypha.annotations.WireTypes] whose fields are being walked.
+    private @Nullable Element listedPackage;
+
+    /// @param function the method or class whose types are walked; generated code will be in its package
     TypeWalk(WireRules rules, CompileErrors problems, Element function) {
         this.rules = rules;
         this.problems = problems;
@@ -42,6 +51,19 @@ final class TypeWalk {
     void start(TypeMirror type, String site, Element where) {
         visited.clear();
         step(type, TypePath.at(site), where);
+    }
+
+    /// Checks a type that an annotation lists.
+    void startListed(TypeElement type, Element where) {
+        visited.clear();
+        listed(type, TypePath.at("the listed type " + type.getSimpleName()), where);
+    }
+
+    private void listed(TypeElement type, TypePath path, Element where) {
+        boolean before = withinListed;
+        withinListed = true;
+        step(type.asType(), path, where);
+        withinListed = before;
     }
 
     /// The application's types found so far, by their names on the wire.
@@ -59,10 +81,12 @@ final class TypeWalk {
             case ARRAY -> array((ArrayType) type, path, where);
             case DECLARED -> declared((DeclaredType) type, path, where);
             case TYPEVAR -> {
-                writable = false;
-                refuse(Refusal.TYPE_VARIABLE, type, path, where);
+                if (!withinListed) {
+                    writable = false;
+                    refuse(Refusal.TYPE_VARIABLE, type, path, where);
+                }
             }
-            case WILDCARD -> refuse(wildcard(), type, path, where);
+            case WILDCARD -> wildcard((WildcardType) type, path, where);
             case ERROR -> problems.reportMissingType();
             default -> {
                 if (!type.getKind().isPrimitive()) {
@@ -72,10 +96,17 @@ final class TypeWalk {
         }
     }
 
+    private void wildcard(WildcardType type, TypePath path, Element where) {
+        if (type.getExtendsBound() != null) {
+            step(type.getExtendsBound(), path, where);
+        } else if (type.getSuperBound() != null || withinShared) {
+            refuse(wildcard(), type, path, where);
+        }
+    }
+
     private Refusal wildcard() {
         for (Element each = function; each != null; each = each.getEnclosingElement()) {
-            if (each.getAnnotationMirrors().stream()
-                    .anyMatch(it -> it.getAnnotationType().toString().equals("kotlin.Metadata"))) {
+            if (KotlinClasses.isKotlin(each)) {
                 return Refusal.KOTLIN_WILDCARD;
             }
         }
@@ -116,6 +147,10 @@ final class TypeWalk {
             return;
         } else if (nesting(type) > NESTING_MAX) {
             refuse(Refusal.ENDLESS, type, path, where);
+        } else if (name.equals(KnownTypes.OBJECT)) {
+            subtypes(element, path.from("Object"), where);
+        } else if (rules.libraries().listedFor(element).isPresent()) {
+            admit(rules.libraries().listedFor(element).orElseThrow(), path, where);
         } else if (!KnownTypes.isContainer(name) && !isAdmissible(element)) {
             refuse(rules.refusals().of(element), type, path, where);
         } else if (isRaw(type, element)) {
@@ -135,7 +170,12 @@ final class TypeWalk {
     private boolean isMutable(TypeElement type, String name) {
         return KnownTypes.isAlwaysMutable(name)
                 || rules.codecs().admits(name)
-                || (type.getKind() == ElementKind.CLASS && isAdmissible(type));
+                || name.equals(KnownTypes.OBJECT)
+                || (rules.libraries().listedFor(type).isPresent()
+                        ? !LibraryTypes.isMessage(type)
+                        : !KnownTypes.isValue(name)
+                                && (type.getKind() == ElementKind.CLASS || isOpen(type))
+                                && isAdmissible(type));
     }
 
     private void shared(TypeMirror value, TypePath path, Element where) {
@@ -149,14 +189,12 @@ final class TypeWalk {
         withinShared = before;
     }
 
-    /// Whether the members of a type can be checked: it is a record, an enum, a sealed or an annotated type.
+    /// Whether the members of a type can be checked: it is a record, an enum, a sealed or a listed type.
     private boolean isAdmissible(TypeElement type) {
         return switch (type.getKind()) {
             case RECORD, ENUM -> true;
             case CLASS, INTERFACE ->
-                isAbstract(type)
-                        ? isSealed(type)
-                        : isMarked(type) && !rules.refusals().isInner(type);
+                (isAbstract(type) && isSealed(type)) || (!rules.refusals().isInner(type) && isListed(type));
             default -> false;
         };
     }
@@ -169,8 +207,34 @@ final class TypeWalk {
         return type.getModifiers().contains(Modifier.SEALED);
     }
 
-    private static boolean isMarked(TypeElement type) {
-        return type.getAnnotation(WireType.class) != null;
+    private static boolean isOpen(TypeElement type) {
+        return type.getKind() != ElementKind.ENUM && isAbstract(type) && !isSealed(type);
+    }
+
+    private boolean isListed(TypeElement type) {
+        if (type.getAnnotation(WireType.class) != null) {
+            return true;
+        }
+        return rules.refusals().byKind(type).isEmpty()
+                && (rules.listed().isMarked(type)
+                        || (isAbstract(type)
+                                ? !rules.listed().subtypesOf(type).isEmpty()
+                                : packageOf(type).equals(listedPackage)));
+    }
+
+    private static Element packageOf(Element type) {
+        return type.getKind() == ElementKind.PACKAGE
+                ? type
+                : packageOf(Objects.requireNonNull(type.getEnclosingElement()));
+    }
+
+    /// Those that generated code cannot name here are only in their own catalogues.
+    private void subtypes(TypeElement type, TypePath path, Element where) {
+        for (TypeElement each : rules.listed().subtypesOf(type)) {
+            if (rules.access().allows(each, function)) {
+                listed(each, path.as(each.getSimpleName()), where);
+            }
+        }
     }
 
     /// How deeply type arguments are nested.
@@ -202,7 +266,13 @@ final class TypeWalk {
             return;
         }
         if (!isAbstract(element)) {
+            @Nullable Element before = listedPackage;
+            listedPackage = rules.listed().isInList(element) ? packageOf(element) : before;
             rules.members().of(type).forEach((name, member) -> step(member, here.field(name), where));
+            listedPackage = before;
+        } else if (isOpen(element)) {
+            type.getTypeArguments().forEach(each -> step(each, here.within("element"), where));
+            subtypes(element, here, where);
         }
         if (isSealed(element)) {
             for (DeclaredType subtype : rules.sealedTypes().permitted(type)) {

@@ -12,6 +12,8 @@ import javax.lang.model.util.Types;
 /// @param refusals finds the error messages for refused types
 /// @param members finds the members of types
 /// @param sealedTypes finds the classes that sealed types permit
+/// @param listed the types that annotations list
+/// @param libraries the types with a format of their own
 record WireRules(
         TypeText text,
         WireNames names,
@@ -19,7 +21,9 @@ record WireRules(
         TypeAccess access,
         TypeRefusals refusals,
         Members members,
-        SealedTypes sealedTypes) {
+        SealedTypes sealedTypes,
+        ListedTypes listed,
+        LibraryTypes libraries) {
     static WireRules of(Elements elements, Types types, Codecs codecs) {
         return new WireRules(
                 new TypeText(elements),
@@ -28,6 +32,8 @@ record WireRules(
                 new TypeAccess(elements),
                 new TypeRefusals(elements, types),
                 new Members(types),
-                new SealedTypes(types));
+                new SealedTypes(types),
+                new ListedTypes(elements, types),
+                new LibraryTypes(elements));
     }
 }

@@ -9,14 +9,15 @@ import org.junit.jupiter.api.Test;
 
 /// What the processor is given for a program in Kotlin: stubs in Java.
 final class KotlinTest {
-    /// `fun area(shapes: List<Shape>)` has a wildcard in Java that its developer has not written.
+    /// `fun area(shapes: Box<Shape>)` has a wildcard in Java that its developer has not written.
     @Test
     void aWildcardOfKotlinIsToldWithWhatHelpsThere() {
         String metadata = "package kotlin; public @interface Metadata {}";
         String functions = """
                 @kotlin.Metadata final class Functions {
                     sealed interface Shape { record Dot() implements Shape {} }
-                    @DistributedFunction static int area(List<? extends Shape> shapes) { return 0; }
+                    record Box<T>(T content) {}
+                    @DistributedFunction static int area(Box<? extends Shape> shapes) { return 0; }
                 }
                 """;
         Compilation compilation = Compiler.javac()

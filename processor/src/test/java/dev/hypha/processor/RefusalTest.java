@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// What cannot be a distributed function is refused in words that tell the way out.
 final class RefusalTest {
     private static final String PLAIN =
-            "; use a record or a JDK value type, annotate Connection with @WireType, or register a"
+            "; use a record or a JDK value type, annotate Connection with @WireType, list it with @WireTypes(Connection.class), or register a"
                     + " WireCodec<Connection>";
 
     /// Declarations, and the one error that each brings.
@@ -110,17 +110,19 @@ final class RefusalTest {
                     interface Shape {}
                     @DistributedFunction static int area(Shape shape) { return 0; }
                     """,
-                    "shop.Functions.Shape, which cannot cross machines (any class may implement it); make it sealed"),
-            refusal("""
-                    static abstract class Shape {}
-                    @DistributedFunction static int area(Shape shape) { return 0; }
-                    """, "shop.Functions.Shape, which cannot cross machines (any class may extend it); make it sealed"),
+                    "shop.Functions.Shape, which cannot cross machines (no implementation of it is listed); annotate its"),
             refusal(
                     """
-                    @WireType interface Shape {}
+                    static abstract class Shape {}
                     @DistributedFunction static int area(Shape shape) { return 0; }
                     """,
-                    "shop.Functions.Shape, which cannot cross machines (any class may implement it); make it sealed"),
+                    "shop.Functions.Shape, which cannot cross machines (no implementation of it is listed); annotate its"),
+            refusal(
+                    """
+                    interface Shape {} record Unmarked() implements Shape {}
+                    @DistributedFunction static int area(Shape shape) { return 0; }
+                    """,
+                    "shop.Functions.Shape, which cannot cross machines (no implementation of it is listed); annotate its"),
             refusal(
                     """
                     sealed interface Shape permits Other {}
@@ -140,17 +142,17 @@ final class RefusalTest {
                     "(code generated in package shop cannot name it); make Secret, and the classes around it, at"
                             + " least package-private"),
             refusal(
-                    "@DistributedFunction static int f(Object any) { return 0; }",
-                    "(it could be anything); name the type"),
+                    "@DistributedFunction static int f(dev.hypha.Shared<Map<String, Object>> any) { return 0; }",
+                    "(it is within a Shared,"),
             refusal(
-                    "@DistributedFunction static int f(List<?> any) { return 0; }",
-                    "f: List[element] is ?, which cannot cross machines (a wildcard is not a definite type)"),
+                    "@DistributedFunction static int f(List<? super String> any) { return 0; }",
+                    "f: List[element] is ? super java.lang.String, which cannot cross machines (a wildcard is not a definite type)"),
             refusal(
                     "@DistributedFunction static int f(int[][][][] a) { return 0; }",
                     "(it is an array of more than 3 dim"),
             refusal(
-                    "@DistributedFunction static int f(List<? extends Number> any) { return 0; }",
-                    "List[element] is ? extends java.lang.Number"),
+                    "@DistributedFunction static int f(List<? extends Thread> any) { return 0; }",
+                    "List[element] is java.lang.Thread"),
             refusal("""
                     record Page<T>(T content) {}
                     @DistributedFunction static int f(Page<?> any) { return 0; }
@@ -269,7 +271,7 @@ final class RefusalTest {
         Compilation compilation = Sources.compile(Sources.functions("""
                 @DistributedFunction
                 static Thread one(
-                        Object a,
+                        Thread a,
                         String b,
                         Runnable c) { return null; }
                 @DistributedFunction

@@ -116,6 +116,14 @@ public final class CatalogueSet {
         return codecs;
     }
 
+    /// Whether a type travels in the format of a codec or of its own library, so that its fields do not matter.
+    ///
+    /// @param type one of [#wireTypes]
+    /// @return false if its fields are sent
+    public boolean hasOwnFormat(Class<?> type) {
+        return codecs.containsKey(type) || ProtobufForm.isMessage(type) || JsonTreeForm.isRoot(type);
+    }
+
     /// Whether there is no function and no type. This is allowed, because a client or a new node may have none
     /// yet, but it is worth a warning.
     ///

@@ -28,7 +28,7 @@ public final class ForyCodec implements ValueCodec {
 
     private final CatalogueSet catalogues;
     private final TypeTable types;
-    private final StandIns standIns = new StandIns();
+    private final StandIns standIns;
     private final CodecLimits limits;
     private final EnginePool<Encoder> encoders;
     private final EnginePool<Decoder> decoders;
@@ -57,8 +57,9 @@ public final class ForyCodec implements ValueCodec {
         JdkAccess.warnIfDenied();
         this.limits = limits;
         types = new TypeTable(catalogues);
+        standIns = new StandIns(types);
         shapes = new Shapes(types);
-        gauge = new Gauge(shapes, limits);
+        gauge = new Gauge(types, shapes, limits);
         ForyFactory factory = new ForyFactory(types, standIns, limits, generatesCode, unloadable);
         Nesting[] nestings = new Nesting[CODEC_NESTING_MAX + 1];
         for (int level = 0; level < nestings.length; level++) {

@@ -4,6 +4,7 @@ import dev.hypha.spi.WireCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.fory.Fory;
 import org.apache.fory.codegen.CodeGenerator;
@@ -22,10 +23,13 @@ final class ForyFactory {
         LoggerFactory.setLogLevel(LogLevel.ERROR_LEVEL);
     }
 
-    /// Fory counts the views of [java.util.Collections] twice, and also counts the value at the end of a path.
+    /// Fory counts a view of [java.util.Collections] around `Arrays.asList` three times.
     /// The writer counts exactly. The reader's limit only protects the stack, and never refuses a value that a
     /// writer with the same limit has accepted.
-    private static final int LEVELS_PER_OBJECT = 2;
+    private static final int LEVELS_PER_OBJECT = 3;
+
+    /// A value in its [PlainForm], the list of its parts, and one of these.
+    private static final int LEVELS_OF_LEAF = 3;
 
     private final TypeTable types;
     private final CodecLimits limits;
@@ -44,7 +48,7 @@ final class ForyFactory {
             boolean generatesCode,
             List<ClassLoader> unloadable) {
         this.generators = unloadable.stream().collect(Collectors.toMap(each -> each, CodeGenerator::new));
-        this.generatesCode = generatesCode;
+        this.generatesCode = generatesCode && JdkAccess.allowsGeneratedCode();
         this.types = types;
         this.standIns = standIns;
         this.limits = limits;
@@ -81,7 +85,7 @@ final class ForyFactory {
                 .serializeEnumByName(true)
                 .withStringCompressed(shortTexts)
                 .registerGuavaTypes(false)
-                .withMaxDepth(limits.depthMax() * LEVELS_PER_OBJECT + 1)
+                .withMaxDepth(limits.depthMax() * LEVELS_PER_OBJECT + LEVELS_OF_LEAF)
                 .withMaxGraphMemoryBytes(limits.graphBytesMax())
                 .withMaxUnbackedContainerItems(limits.emptyItemsMax())
                 .withMaxSchemaVersionsPerType(limits.versionsMax())
@@ -96,6 +100,13 @@ final class ForyFactory {
             }
         });
         OwnSerializers.register(fory);
+        types.forms()
+                .all()
+                .forEach((type, form) ->
+                        fory.registerSerializer(type, new PlainFormSerializer<>(fory.getConfig(), type, form, limits)));
+        if (types.contains(Properties.class)) { // else they are written as a plain map, which all nodes can read
+            fory.registerSerializer(Properties.class, new PropertiesSerializer(resolver));
+        }
         types.codecs().forEach((type, codec) -> register(fory, codec, engine));
         resolver.registerSerializerFactory((_, type) -> gate(type));
         return fory;

@@ -5,6 +5,7 @@ import java.lang.reflect.Array;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// For most values it checks only a few parts, because their types limit how deep they can be.
 final class Gauge {
+    private final TypeTable types;
     private final Shapes shapes;
     private final WireErrors refusals;
     private final int depthMax;
 
-    Gauge(Shapes shapes, CodecLimits limits) {
+    Gauge(TypeTable types, Shapes shapes, CodecLimits limits) {
+        this.types = types;
         this.shapes = shapes;
         this.refusals = new WireErrors(limits);
         this.depthMax = limits.depthMax();
@@ -49,6 +52,8 @@ final class Gauge {
                 yield measureElements(map.keySet(), depth + 1) + measureElements(map.values(), depth + 1);
             }
             case OPTIONAL -> measure(((Optional<?>) value).orElse(null), depth + 1);
+            case CONVERTED ->
+                measure(Objects.requireNonNull(types.formOf(value.getClass())).toPlain(value, depthMax), depth);
             case FIELDS -> measureFields(value, shape.walked(), depth + 1);
         };
     }

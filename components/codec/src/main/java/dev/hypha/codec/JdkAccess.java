@@ -45,6 +45,27 @@ final class JdkAccess {
         }
     }
 
+    /// Whether Fory has its classes for this JDK, which its generated code needs.
+    static boolean allowsGeneratedCode() {
+        return VersionedClasses.PRESENT;
+    }
+
+    private static final class VersionedClasses {
+        static final boolean PRESENT = arePresent();
+
+        private static boolean arePresent() {
+            if (StringEncodingUtils.class.getResource("/org/apache/fory/builder/VarHandleCodegenSupport.class")
+                    != null) {
+                return true;
+            }
+            LoggerFactory.getLogger(ForyCodec.class)
+                    .warn(
+                            "HYP-WIRE-009 records are sent more slowly, because the jar with Fory's classes is not marked as"
+                                    + " multi-release; add 'Multi-Release: true' to its manifest");
+            return false;
+        }
+    }
+
     /// Refuses to go on without access.
     ///
     /// @throws WireException `HYP-WIRE-008`

@@ -50,7 +50,7 @@ final class OwnSerializers {
         }
         for (Class<?> type : standIns.known()) {
             if (resolver.getTypeInfo(type, false) == null) {
-                resolver.registerRuntimeTypeAlias(type, StandIns.of(type));
+                resolver.registerRuntimeTypeAlias(type, standIns.of(type));
             }
         }
     }

@@ -76,7 +76,7 @@ final class Remedies {
         if (type.isArray()) {
             return " has a component that is in no catalogue, or more than three dimensions";
         }
-        return " is in no catalogue; mention it in the signature of a distributed function, or provide a WireCodec"
-                + " for it";
+        return " is in no catalogue; mention it in the signature of a distributed function, mark it with @WireType,"
+                + " list it in @WireTypes, or provide a WireCodec for it";
     }
 }

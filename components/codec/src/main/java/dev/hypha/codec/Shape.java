@@ -24,6 +24,8 @@ record Shape(Kind kind, int depth, boolean immutable, List<MethodHandle> walked)
         COLLECTION,
         MAP,
         OPTIONAL,
+        /// Its [PlainForm] has the content.
+        CONVERTED,
         /// A record, or another object with fields.
         FIELDS
     }

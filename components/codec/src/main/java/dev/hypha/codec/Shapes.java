@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class Shapes extends ClassValue<Shape> {
     private static final List<MethodHandle> NONE = List.of();
 
+    private final TypeTable types;
     private final TypeAnalysis analysis;
 
     Shapes(TypeTable types) {
+        this.types = types;
         this.analysis = new TypeAnalysis(types);
     }
 
@@ -43,6 +45,13 @@ final class Shapes extends ClassValue<Shape> {
         }
         if (type == Optional.class) {
             return new Shape(Shape.Kind.OPTIONAL, Shape.UNBOUNDED, false, NONE);
+        }
+        @Nullable PlainForm form = types.formOf(type);
+        if (form != null && form.nests()) {
+            return new Shape(Shape.Kind.CONVERTED, 0, false, NONE);
+        }
+        if (form != null || !types.contains(type)) { // the writer names an unknown class, even if it has a cycle
+            return new Shape(Shape.Kind.LEAF, 0, false, NONE);
         }
         int depth = analysis.depth(type);
         return new Shape(Shape.Kind.FIELDS, depth, immutable && depth != Shape.UNBOUNDED, gettersOf(type, depth));

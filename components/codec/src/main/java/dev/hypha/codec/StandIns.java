@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,7 +45,10 @@ final class StandIns {
 
     private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
 
-    StandIns() {
+    private final TypeTable types;
+
+    StandIns(TypeTable types) {
+        this.types = types;
         usual().forEach(each -> learn(each.getClass()));
     }
 
@@ -63,7 +67,16 @@ final class StandIns {
     /// The class as which another one is written.
     ///
     /// @return the class, or null if there is no equivalent one
-    static @Nullable Class<?> of(Class<?> type) {
+    @Nullable
+    Class<?> of(Class<?> type) {
+        if (Properties.class.isAssignableFrom(type) && types.contains(Properties.class)) {
+            return Properties.class;
+        }
+        @Nullable Class<?> container = containerOf(type);
+        return container != null ? container : types.forms().standIn(type);
+    }
+
+    private static @Nullable Class<?> containerOf(Class<?> type) {
         if (type.isArray()) {
             Class<?> component = type.componentType();
             boolean general =
@@ -131,6 +144,7 @@ final class StandIns {
                 found,
                 ThrowableData.of(new Throwable()).frames(), // more than a list: retries depend on its data
                 Collections.nCopies(1, 1),
+                Map.entry(1, 1),
                 new Serializable[0],
                 new LinkedHashSet<>().reversed(),
                 new LinkedHashMap<>().sequencedKeySet(),

@@ -68,6 +68,11 @@ final class Survey {
             }
             case Object[] elements -> lookAtAll(elements, path, depth);
             case Optional<?> optional -> look(optional.orElse(null), path, depth + 1);
+            case Map.Entry<?, ?> entry
+            when types.formOf(type) != null -> {
+                look(entry.getKey(), path + ".key", depth + 1);
+                look(entry.getValue(), path + ".value", depth + 1);
+            }
             default -> {
                 if (types.applicationTypes().contains(type) && !types.codecs().containsKey(type)) {
                     lookAtFields(value, path, depth);

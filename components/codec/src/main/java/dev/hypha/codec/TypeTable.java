@@ -12,6 +12,7 @@ import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /// The types that one codec knows, and their ids on the wire.
@@ -42,9 +43,11 @@ final class TypeTable {
     private final Map<Integer, String> names = new LinkedHashMap<>();
     private final Map<Class<?>, WireCodec<?>> codecs;
     private final List<Class<?>> applicationTypes;
+    private final PlainForms forms;
 
     TypeTable(CatalogueSet catalogues) {
         codecs = catalogues.codecs();
+        forms = new PlainForms(catalogues);
         PRIMITIVES.forEach(type -> addArrays(type.getName(), type, 2));
         JdkTypes.NAMED.forEach(type -> add(type.getName(), type));
         JdkTypes.IMMUTABLE.forEach(type -> addArrays(type.getName(), type, 1));
@@ -54,9 +57,13 @@ final class TypeTable {
                 .forEach(type -> addArrays(type.getName(), type, 1));
         JdkTypes.INTERFACES.forEach(type -> addArrays(type.getName(), type, 1));
         RUNTIME_TYPES.forEach(type -> addWithArrays("hypha." + type.getSimpleName(), type));
+        forms.types().forEach(type -> addWithArrays(type.getName(), type));
         catalogues.wireTypes().forEach(this::addWithArrays);
-        catalogues.wireTypes().values().forEach(this::addSuperclasses);
-        applicationTypes = catalogues.wireTypes().values().stream()
+        List<Class<?>> own = catalogues.wireTypes().values().stream()
+                .filter(type -> !forms.all().containsKey(type) && type != Properties.class)
+                .toList();
+        own.forEach(this::addSuperclasses);
+        applicationTypes = own.stream()
                 .filter(type -> type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
                 .toList();
     }
@@ -80,6 +87,16 @@ final class TypeTable {
 
     Map<Class<?>, WireCodec<?>> codecs() {
         return codecs;
+    }
+
+    PlainForms forms() {
+        return forms;
+    }
+
+    /// The form in which the values of a class are written, if they have one.
+    @Nullable
+    PlainForm formOf(Class<?> type) {
+        return forms.all().get(contains(type) ? type : forms.standIn(type));
     }
 
     boolean contains(Class<?> type) {

@@ -37,7 +37,11 @@ final class WireErrors {
     }
 
     WireException depth() {
-        return new WireException(LIMIT + "objects are nested deeper than the limit depthMax = " + limits.depthMax()
+        return depth(limits.depthMax());
+    }
+
+    static WireException depth(int depthMax) {
+        return new WireException(LIMIT + "objects are nested deeper than the limit depthMax = " + depthMax
                 + "; a value must be a tree, without cycles");
     }
 

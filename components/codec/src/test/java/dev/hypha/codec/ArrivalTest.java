@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.codec.Sample.Box;
 import dev.hypha.spi.ValueCodec;
 import java.lang.reflect.Array;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,9 +28,11 @@ import org.junit.jupiter.api.Test;
 ///
 /// `-Dhypha.seed=N` repeats what a failure names.
 class ArrivalTest {
-    private static final ValueCodec CODEC = new ForyCodec(CatalogueSet.of(Sample.catalogue()));
-    private static final ValueCodec WITHOUT_GENERATED_CODE =
-            ForyCodec.forFewValues(CatalogueSet.of(Sample.catalogue()));
+    private static final CatalogueSet TYPES = CatalogueSet.of(Sample.catalogueOf(
+            Stream.concat(Sample.catalogue().wireTypes().values().stream(), ApplicationValues.TYPES.stream())
+                    .toList()));
+    private static final ValueCodec CODEC = new ForyCodec(TYPES);
+    private static final ValueCodec WITHOUT_GENERATED_CODE = ForyCodec.forFewValues(TYPES);
     private static final long SEED = Long.getLong("hypha.seed", System.nanoTime());
 
     private final Random random = new Random(SEED);
@@ -85,6 +88,18 @@ class ArrivalTest {
                 assertArrives(new Box<>(each), true);
                 assertArrives(new Object[] {1, each}, true);
             }
+        }
+    }
+
+    @Test
+    void valuesOfApplicationsArriveEqual() throws UnknownHostException {
+        for (int round = 0; round < 20; round++) {
+            List<Object> values = ApplicationValues.all(random);
+            for (Object value : values) {
+                assertArrives(value, false);
+                within(value).stream().skip(1).forEach(each -> assertArrives(each, true)); // no array of a hidden class
+            }
+            assertArrives(values, true);
         }
     }
 

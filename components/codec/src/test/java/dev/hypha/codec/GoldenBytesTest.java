@@ -81,9 +81,8 @@ class GoldenBytesTest {
     /// The library numbers the JDK's types by itself, in the order of their registration.
     @Test
     void idsOfTheJdkAreFixed() throws IOException {
-        Fory fory = new ForyFactory(
-                        new TypeTable(CatalogueSet.of()), new StandIns(), CodecLimits.DEFAULTS, true, List.of())
-                .reader(null);
+        TypeTable types = new TypeTable(CatalogueSet.of());
+        Fory fory = new ForyFactory(types, new StandIns(types), CodecLimits.DEFAULTS, true, List.of()).reader(null);
         ClassResolver resolver = (ClassResolver) fory.getTypeResolver();
         Map<Integer, String> ids = new TreeMap<>();
         for (Class<?> type : resolver.getRegisteredClasses()) {

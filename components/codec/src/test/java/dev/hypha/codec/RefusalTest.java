@@ -91,14 +91,12 @@ class RefusalTest {
                 arguments("a URL", URI.create("http://localhost/").toURL()),
                 arguments("a pattern", Pattern.compile("(a+)+b")),
                 arguments("a reference", new AtomicReference<>(1)),
-                arguments("a buffer", ByteBuffer.allocate(1)),
-                arguments("a direct buffer", ByteBuffer.allocateDirect(1)),
+                arguments("a buffer of ints", ByteBuffer.allocate(4).asIntBuffer()),
                 arguments("a map by identity", new IdentityHashMap<String, Integer>()),
                 arguments("a priority queue for threads", new PriorityBlockingQueue<>(List.of(2, 1))),
                 arguments("a map of a library that ignores case", new Headers("accept")),
                 arguments("its keys", new Headers("accept").keySet()),
-                arguments("an SQL date", new java.sql.Date(0)),
-                arguments("an SQL time", new java.sql.Timestamp(0)),
+                arguments("a date of a library", new java.util.Date(0) {}),
                 arguments("a blocking queue", new ArrayBlockingQueue<>(1)),
                 arguments("an unlisted enum", RetentionPolicy.CLASS),
                 arguments("a type of the library", Float16.valueOf(1f)),
@@ -151,7 +149,7 @@ class RefusalTest {
     static Stream<Arguments> remedies() {
         TreeMap<String, Integer> byLength = new TreeMap<>(Comparator.comparingInt(String::length));
         return Stream.of(
-                arguments(new Box<>(List.of(1, new java.sql.Timestamp(0))), "Box.content[1]", "new java.util.Date("),
+                arguments(new Box<>(List.of(1, new java.util.Date(0) {})), "Box.content[1]", "new java.util.Date("),
                 arguments(Optional.of(Map.of("k", new Unlisted(1))), "Optional.value", "mention it in the signature"),
                 arguments(new Box<>(new ArrayBlockingQueue<>(1)), "Box.content", "new ArrayDeque<>(...)"),
                 arguments(new Box<>(new IdentityHashMap<>()), "Box.content", "new LinkedHashMap<>(...)"),

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
-import java.sql.Timestamp;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -103,8 +102,7 @@ class RemediesTest {
                 new Refused(new RefusalTest.Headers("accept"), Map.class, Copy.MAP),
                 new Refused(new RefusalTest.Headers("accept").keySet(), Set.class, Copy.SET_IGNORING_CASE),
                 new Refused(new RefusalTest.Headers("accept").keySet(), Set.class, Copy.SET),
-                new Refused(new Timestamp(1), Date.class, Copy.DATE),
-                new Refused(new java.sql.Date(1), Date.class, Copy.DATE));
+                new Refused(new Date(1) {}, Date.class, Copy.DATE));
     }
 
     private static String withoutCopies(String message) {

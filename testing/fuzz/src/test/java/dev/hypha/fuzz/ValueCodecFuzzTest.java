@@ -1,6 +1,8 @@
 package dev.hypha.fuzz;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Value;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.CodecLimits;
 import dev.hypha.codec.ForyCodec;
@@ -15,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
@@ -64,7 +67,19 @@ class ValueCodecFuzzTest {
 
         @Override
         public Map<String, Class<?>> wireTypes() {
-            return Map.of("Order", Order.class, "Line", Line.class, "Color", Color.class);
+            return Map.of(
+                    "Order",
+                    Order.class,
+                    "Line",
+                    Line.class,
+                    "Color",
+                    Color.class,
+                    JsonNode.class.getName(),
+                    JsonNode.class,
+                    Value.class.getName(),
+                    Value.class,
+                    Properties.class.getName(),
+                    Properties.class);
         }
     }
 }

@@ -69,10 +69,16 @@ record LockCheck(CatalogueSet active, CatalogueSet added) {
     /// The constants, subtypes or fields of a type, with the names that types have on the wire.
     private static Set<String> membersOf(Class<?> type, CatalogueSet catalogues) {
         Set<String> members = new TreeSet<>();
-        if (catalogues.codecs().containsKey(type)) {
+        if (catalogues.hasOwnFormat(type)) {
             return members;
         } else if (type.isSealed() && !type.isEnum()) {
             Stream.of(type.getPermittedSubclasses()).forEach(each -> members.add(onWire(each.getName(), catalogues)));
+        } else if (!type.isEnum() && Modifier.isAbstract(type.getModifiers())) {
+            catalogues.wireTypes().forEach((name, each) -> {
+                if (each != type && type.isAssignableFrom(each)) {
+                    members.add(name);
+                }
+            });
         }
         for (@Nullable Class<?> owner = type; owner != null && !isOfJdk(owner); owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
