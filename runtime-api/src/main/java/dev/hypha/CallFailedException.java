@@ -72,6 +72,37 @@ public final class CallFailedException extends RuntimeException {
         return call;
     }
 
+    /// Makes the exception that the function has thrown, if it is of a class.
+    ///
+    /// It has its message, its fields, and the stack from the function to this caller. Its causes show their texts
+    /// and stacks, but do not have their classes. A subclass arrives as the named class, unless that is sealed. If
+    /// it cannot be made, `HYP-CALL-020` is logged and added to this exception.
+    ///
+    /// @param type the class; no other is loaded
+    /// @param <E> the class
+    /// @return a new exception, or empty after any other failure
+    public <E extends Throwable> Optional<E> thrown(Class<E> type) {
+        return OwnExceptions.of(this, type);
+    }
+
+    /// Throws the [function's exception][#thrown] if it is of a class.
+    ///
+    /// ```java
+    /// throw failed.rethrow(OutOfStock.class).rethrow(CardDeclined.class);
+    /// ```
+    ///
+    /// @param type the class
+    /// @param <E> the class
+    /// @return this exception, after any other failure
+    /// @throws E if the function has thrown it
+    public <E extends Throwable> CallFailedException rethrow(Class<E> type) throws E {
+        Optional<E> own = thrown(type);
+        if (own.isPresent()) {
+            throw own.get();
+        }
+        return this;
+    }
+
     /// Whether a function that lets this exception escape should not be retried: another attempt would only
     /// repeat a call that has used up its own retries.
     ///

@@ -33,6 +33,22 @@ public interface JoinHandle<R> {
     /// @throws InterruptedException if interrupted while waiting
     R join() throws InterruptedException;
 
+    /// Waits like [#join], and throws the [function's own exception][CallFailedException#thrown] if it is of a class.
+    ///
+    /// @param type the class
+    /// @param <E> the class
+    /// @return the result
+    /// @throws E if the function has thrown it
+    /// @throws CallFailedException after any other failure
+    /// @throws InterruptedException if interrupted while waiting
+    default <E extends Throwable> R joinRethrowing(Class<E> type) throws E, InterruptedException {
+        try {
+            return join();
+        } catch (CallFailedException e) {
+            throw e.rethrow(type);
+        }
+    }
+
     /// Waits for the call to end, and returns its outcome as data.
     ///
     /// @return the outcome

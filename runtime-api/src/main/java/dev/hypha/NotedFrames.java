@@ -2,6 +2,7 @@ package dev.hypha;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Map;
 import java.util.RandomAccess;
 
 /// The frames of a [ThrowableData], together with facts about the throwable that are not among its components. They
@@ -11,11 +12,14 @@ final class NotedFrames extends AbstractList<StackTraceElement> implements Rando
     private final List<StackTraceElement> frames;
     private final List<String> superclasses;
     private final boolean givenUp;
+    private final Map<String, String> fields;
 
-    NotedFrames(List<StackTraceElement> frames, List<String> superclasses, boolean givenUp) {
+    NotedFrames(
+            List<StackTraceElement> frames, List<String> superclasses, boolean givenUp, Map<String, String> fields) {
         this.frames = List.copyOf(frames);
         this.superclasses = List.copyOf(superclasses);
         this.givenUp = givenUp;
+        this.fields = Map.copyOf(fields);
     }
 
     /// An unmodifiable copy that keeps these additional facts.
@@ -25,6 +29,10 @@ final class NotedFrames extends AbstractList<StackTraceElement> implements Rando
 
     static List<String> superclasses(List<StackTraceElement> frames) {
         return frames instanceof NotedFrames noted ? noted.superclasses : List.of();
+    }
+
+    static Map<String, String> fields(List<StackTraceElement> frames) {
+        return frames instanceof NotedFrames noted ? noted.fields : Map.of();
     }
 
     static boolean isGivenUp(List<StackTraceElement> frames) {

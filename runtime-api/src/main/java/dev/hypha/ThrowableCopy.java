@@ -5,9 +5,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Copies one throwable, with its causes and suppressed ones, into [ThrowableData] of a limited size.
@@ -51,7 +53,7 @@ final class ThrowableCopy {
                             ? remote.data().type()
                             : each.getClass().getName(),
                     messages.get(i),
-                    frames(each, isNew.get(i)),
+                    frames(each, isNew.get(i), depth == 0 && i == 0),
                     cause,
                     isNew.get(i) ? suppressed(each, depth) : List.of()));
         }
@@ -115,14 +117,22 @@ final class ThrowableCopy {
                 + "... (cut)";
     }
 
-    private static List<StackTraceElement> frames(Throwable thrown, boolean withStack) {
+    private static List<StackTraceElement> frames(Throwable thrown, boolean withStack, boolean withState) {
         if (thrown instanceof RemoteCause remote) {
             return remote.data().frames();
         }
         return new NotedFrames(
                 withStack ? stackOf(thrown) : List.of(),
                 superclassesOf(thrown),
-                thrown instanceof CallFailedException failed && failed.isGivenUp());
+                isGivenUp(thrown),
+                withState && !(thrown instanceof CallFailedException) ? ThrowableState.of(thrown) : Map.of());
+    }
+
+    private static boolean isGivenUp(Throwable thrown) {
+        return thrown instanceof CallFailedException failed
+                ? failed.isGivenUp()
+                : Stream.of(thrown.getSuppressed())
+                        .anyMatch(each -> each instanceof OwnExceptions.FailedCall call && call.givenUp);
     }
 
     private static List<StackTraceElement> stackOf(Throwable thrown) {

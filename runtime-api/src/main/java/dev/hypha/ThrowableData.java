@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +57,7 @@ public record ThrowableData(
         return new ThrowableData(
                 type,
                 message,
-                new NotedFrames(stitched, superclasses(), NotedFrames.isGivenUp(frames)),
+                new NotedFrames(stitched, superclasses(), NotedFrames.isGivenUp(frames), fields()),
                 cause,
                 suppressed);
     }
@@ -110,7 +111,28 @@ public record ThrowableData(
     /// @param givenUp whether it is the [CallFailedException] of a call that was given up
     /// @return the data with both facts
     public ThrowableData knowing(List<String> known, boolean givenUp) {
-        return new ThrowableData(type, message, new NotedFrames(frames, known, givenUp), cause, suppressed);
+        return new ThrowableData(type, message, new NotedFrames(frames, known, givenUp, fields()), cause, suppressed);
+    }
+
+    /// The values of its fields, from which [CallFailedException#thrown] makes it again. For runtimes. They may be
+    /// secret, so never log them.
+    ///
+    /// @return texts by path; empty if it has no fields, or its node has not sent them
+    public Map<String, String> fields() {
+        return NotedFrames.fields(frames);
+    }
+
+    /// The same throwable with the fields that its node has sent. For runtimes.
+    ///
+    /// @param sent as [#fields] gave them
+    /// @return the data with these
+    public ThrowableData withFields(Map<String, String> sent) {
+        return new ThrowableData(
+                type,
+                message,
+                new NotedFrames(frames, superclasses(), NotedFrames.isGivenUp(frames), sent),
+                cause,
+                suppressed);
     }
 
     /// The attempt of the call that it ended, taken from the frame of the hop.

@@ -14,6 +14,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
+import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionTraits;
@@ -215,6 +216,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         @Nullable Failure why = failure;
         if (why != null) {
             OutcomeFrame.writeFailure(callId, why, session.knows(Features.KINDS), out);
+            if (why instanceof Failure.Threw threw && session.knows(Features.KINDS) && session.knows(Features.FIELDS)) {
+                ThrownFields.write(threw.thrown(), out);
+            }
             return;
         }
         out.begin(FrameType.OUTCOME, OutcomeFrame.SUCCESS, callId);

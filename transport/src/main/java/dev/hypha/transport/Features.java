@@ -39,6 +39,9 @@ public final class Features {
     /// A callee reports calls that wait for a processor, also after it has accepted them, and its idle processors.
     public static final long PROCESSORS = 1 << 11;
 
+    /// A THREW has the fields of its exception, after its kinds.
+    public static final long FIELDS = 1 << 12;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -51,7 +54,8 @@ public final class Features {
             | CUT_OFF
             | COORDINATION_2
             | UNITS
-            | PROCESSORS;
+            | PROCESSORS
+            | FIELDS;
 
     private Features() {}
 }

@@ -8,16 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure.Incompatible;
 import dev.hypha.JoinHandle;
 import dev.hypha.Progress;
+import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.testkit.ContractFunctions.Circle;
 import dev.hypha.testkit.ContractFunctions.Colour;
 import dev.hypha.testkit.ContractFunctions.Everything;
 import dev.hypha.testkit.ContractFunctions.Point;
 import dev.hypha.testkit.ContractFunctions.Polygon;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -233,6 +237,42 @@ abstract class ResultsSuite extends ContractSuite {
         ClusterFixture cluster = cluster();
         try (var executor = cluster.caller().executor()) {
             assertTrue(executor.submit(() -> Thread.currentThread().isVirtual()).get(30, TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    void theTypesOfAnApplicationPassThroughCallsAndCheckpoints() throws InterruptedException {
+        ShopFunctions.Order order = new ShopFunctions.Order(
+                new ShopFunctions.Card("1234"),
+                java.sql.Timestamp.valueOf("2026-01-31 10:00:00.123456"),
+                Map.of("gift", new ShopFunctions.Card("5"), "scan", ByteBuffer.allocate(2)),
+                List.of(Map.entry("tea", 3L)));
+        ClusterFixture cluster = cluster();
+
+        assertEquals(
+                order, result(spawn(cluster, ShopFunctionsCalls.resume(order).retrying(RetryPolicy.upTo(2)))));
+        var unlisted = spawn(
+                cluster,
+                ShopFunctionsCalls.resume(
+                        new ShopFunctions.Order(new ShopFunctions.Cheque(), order.placed(), Map.of(), List.of())));
+        CallFailedException refused = assertThrows(CallFailedException.class, unlisted::join);
+        assertTrue(refused.failure().message().contains("Cheque at Order.payment"), refused::toString);
+    }
+
+    @Test
+    void aCallerGetsTheFunctionsOwnException() {
+        ClusterFixture cluster = cluster();
+        for (int nesting : List.of(0, 2)) {
+            var call = spawn(cluster, ShopFunctionsCalls.reserve("tea", nesting));
+
+            var thrown = assertThrows(
+                    ShopFunctions.OutOfStock.class, () -> call.joinRethrowing(ShopFunctions.OutOfStock.class));
+
+            assertEquals("no more [tea]", thrown.getMessage());
+            assertEquals(List.of("tea"), thrown.articles);
+            assertEquals("reserve", thrown.getStackTrace()[0].getMethodName());
+            assertTrue(Arrays.toString(thrown.getStackTrace()).contains("aCallerGetsTheFunctionsOwnException"));
+            assertThrows(CallFailedException.class, () -> call.joinRethrowing(IOException.class));
         }
     }
 }

@@ -182,7 +182,8 @@ public final class OutcomeFrame {
         return switch (flags) {
             case THREW -> {
                 NodeId node = node(in);
-                yield new Failure.Threw(ThrownKinds.read(readThrowable(in, new Budget()), in), node);
+                yield new Failure.Threw(
+                        ThrownFields.read(ThrownKinds.read(readThrowable(in, new Budget()), in), in), node);
             }
             case TIMED_OUT -> new Failure.TimedOut(phase(in.readByte()), Duration.ofNanos(in.readLong()));
             case NOT_STARTED -> new Failure.NotStarted(in.readText());

@@ -53,7 +53,7 @@ final class ThrownKinds {
         return known(thrown, kinds, givenUp);
     }
 
-    private static int readCount(WireReader in, String what) {
+    static int readCount(WireReader in, String what) {
         int count = in.readVarInt();
         if (count < 0 || count > in.remaining()) {
             throw new WireException("HYP-WIRE-001 " + Integer.toUnsignedString(count) + " " + what);

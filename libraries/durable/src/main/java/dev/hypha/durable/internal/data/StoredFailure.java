@@ -7,6 +7,7 @@ import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,10 @@ public record StoredFailure(
             boolean givenUp,
             List<Frame> frames,
             Optional<Thrown> cause,
-            List<Thrown> suppressed) {
+            List<Thrown> suppressed,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            Map<String, String> fields) {
         static Thrown of(ThrowableData data) {
             return new Thrown(
                     data.type(),
@@ -39,7 +43,8 @@ public record StoredFailure(
                     data.isGivenUp(),
                     data.frames().stream().map(Frame::of).toList(),
                     data.cause().map(Thrown::of),
-                    data.suppressed().stream().map(Thrown::of).toList());
+                    data.suppressed().stream().map(Thrown::of).toList(),
+                    data.fields());
         }
 
         ThrowableData data() {
@@ -49,7 +54,8 @@ public record StoredFailure(
                             frames.stream().map(Frame::element).toList(),
                             cause.map(Thrown::data),
                             suppressed.stream().map(Thrown::data).toList())
-                    .knowing(superclasses, givenUp);
+                    .knowing(superclasses, givenUp)
+                    .withFields(fields == null ? Map.of() : fields);
         }
     }
 

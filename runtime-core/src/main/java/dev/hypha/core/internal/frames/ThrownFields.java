@@ -1,0 +1,48 @@
+package dev.hypha.core.internal.frames;
+
+import dev.hypha.ThrowableData;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The fields of a throwable and of its causes, which follow the [ThrownKinds] in an OUTCOME if the caller can read
+/// them.
+public final class ThrownFields {
+    private ThrownFields() {}
+
+    /// Writes nothing for the causes after the last one that has fields.
+    public static void write(ThrowableData thrown, WireWriter out) {
+        if (hasAny(thrown)) {
+            out.writeVarInt(thrown.fields().size());
+            new TreeMap<>(thrown.fields()).forEach((path, text) -> {
+                out.writeString(path);
+                out.writeString(text);
+            });
+            thrown.cause().ifPresent(cause -> write(cause, out));
+        }
+    }
+
+    private static boolean hasAny(ThrowableData thrown) {
+        return !thrown.fields().isEmpty()
+                || thrown.cause().filter(ThrownFields::hasAny).isPresent();
+    }
+
+    static ThrowableData read(ThrowableData thrown, WireReader in) {
+        if (in.remaining() == 0) {
+            return thrown;
+        }
+        Map<String, String> fields = new HashMap<>();
+        for (int left = ThrownKinds.readCount(in, "fields"); left > 0; left--) {
+            fields.put(in.readText(), in.readText());
+        }
+        return new ThrowableData(
+                        thrown.type(),
+                        thrown.message(),
+                        thrown.frames(),
+                        thrown.cause().map(cause -> read(cause, in)),
+                        thrown.suppressed())
+                .withFields(fields);
+    }
+}
