@@ -15,8 +15,6 @@
   <description>The folder target/hypha, which runs without a checkout, and the tests of the files in deploy</description>
 
   <properties>
-    <!-- That of the toolchain. -->
-    <packaging.java>java</packaging.java>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -81,6 +79,31 @@
         <exclusion>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For ApplicationsTest. -->
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>observability-micrometer</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -185,7 +208,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <executable>${packaging.java}</executable>
+          <executable>${java.command}</executable>
         </configuration>
         <executions>
           <execution>
@@ -246,16 +269,6 @@
   </build>
 
   <profiles>
-    <!-- No toolchain is selected if Maven itself runs on 25, and the PATH may have another Java. -->
-    <profile>
-      <id>maven-on-25</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <properties>
-        <packaging.java>${java.home}/bin/java</packaging.java>
-      </properties>
-    </profile>
     <!-- Without the optimizing compiler, clients encrypt too slowly to flood a node. -->
     <profile>
       <id>trial</id>

@@ -17,7 +17,6 @@
   <description>The add-on with the engine of ledgers, in target/hypha-ledger-hiero</description>
 
   <properties>
-    <packaging.java>java</packaging.java>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -148,7 +147,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${packaging.java}</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
@@ -163,17 +162,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- No toolchain is selected if Maven itself runs on 25, and the PATH may have another Java. -->
-    <profile>
-      <id>maven-on-25</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <properties>
-        <packaging.java>${java.home}/bin/java</packaging.java>
-      </properties>
-    </profile>
-  </profiles>
 </project>

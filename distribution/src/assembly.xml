@@ -23,6 +23,7 @@
         <include>samples/quickstart/src/main/**</include>
         <include>samples/src/main/**</include>
         <include>samples/src/starter/**</include>
+        <include>samples/src/kotlin/**</include>
         <include>integrations/spring-boot-starter/src/shop/**</include>
       </includes>
       <excludes>

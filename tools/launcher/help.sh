@@ -67,6 +67,7 @@ Usage: ./hypha quickstart [OPTIONS]
 
 Starts worker processes on this machine, spreads the Java sources that ship with the JDK (lib/src.zip) over them by TCP,
 adds up their word counts, and compares the sum with a count made by one thread. Exits with 1 if they differ.
+With a JDK that has no sources, it counts the manual.
 
   --nodes N       how many workers, 1 to 64 (default 3)
   --kill          kill a worker half way; its unfinished shards run again elsewhere

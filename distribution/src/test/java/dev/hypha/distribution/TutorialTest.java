@@ -4,16 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.Fixtures;
-import dev.hypha.testkit.internal.JvmCommand;
 import dev.hypha.testkit.internal.PortClaims;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 class TutorialTest {
-    private static final String VERSION = System.getProperty("tutorial.version");
     private static final Pattern BLOCK = Pattern.compile("(?s)(?:`([^`\\s]+)`:\n\n)?```(\\w+)\n(.*?)```");
 
     @TempDir
@@ -86,17 +82,9 @@ class TutorialTest {
         assertTrue(Pattern.compile(pattern).matcher(output).find(), () -> expected + "is not in:\n" + output);
     }
 
-    /// Maven installs into a repository of the test's own, and only reads that of the build.
     private ChildJvm startShell(Path home) throws IOException {
-        ProcessBuilder bash = Programs.builder(List.of("bash", "-e")).directory(home.toFile());
-        Map<String, String> variables = bash.environment();
-        variables.put("PATH", System.getProperty("tutorial.maven") + "/bin:" + variables.get("PATH"));
-        variables.put(
-                "MAVEN_ARGS",
-                "-Dmaven.repo.local=" + folder.resolve("repository") + " -Dmaven.repo.local.tail="
-                        + System.getProperty("tutorial.repository"));
-        variables.put("XDG_STATE_HOME", folder.toString());
-        variables.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        ProcessBuilder bash = MavenBundle.command(folder.resolve("repository"), home, "bash", "-e");
+        bash.environment().put("XDG_STATE_HOME", folder.toString());
         return ChildJvm.start(bash);
     }
 
@@ -107,20 +95,7 @@ class TutorialTest {
         for (String part : List.of("lib", "samples")) {
             Files.createSymbolicLink(home.resolve(part), Programs.HOME.resolve(part));
         }
-        publish(Checkout.file("pom.xml"), "hypha-parent", "pom");
-        publish(Checkout.file("tools/bom/pom.xml"), "bom", "pom");
-        for (Path jar : JvmCommand.ownClassPath()) {
-            if (jar.toString().endsWith(VERSION + ".jar") && jar.getParent().endsWith("target")) {
-                Path module = jar.getParent().getParent();
-                publish(jar, module.getFileName().toString(), "jar");
-                publish(module.resolve("pom.xml"), module.getFileName().toString(), "pom");
-            }
-        }
+        MavenBundle.publish(folder.resolve("hypha-" + MavenBundle.VERSION + "-maven"));
         return home;
-    }
-
-    private void publish(Path file, String artifact, String extension) throws IOException {
-        Path place = folder.resolve("hypha-" + VERSION + "-maven/dev/hypha/" + artifact + "/" + VERSION);
-        Files.copy(file, Files.createDirectories(place).resolve(artifact + "-" + VERSION + "." + extension));
     }
 }

@@ -28,6 +28,8 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -201,6 +203,7 @@ class ClusterRuntimeTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void unixSocketsServeToo(@TempDir Path directory) throws InterruptedException {
         String socket = "unix:" + directory.resolve("a.sock");
         try (ClusterRuntime worker = worker("worker").listen(socket).start();

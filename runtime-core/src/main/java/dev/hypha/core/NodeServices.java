@@ -77,6 +77,7 @@ public final class NodeServices {
     NodeServices(NodeParts node) {
         this.node = node;
         this.bridge = new LibraryBridge(node);
+        OldJackson.warnOnce();
     }
 
     /// Returns the services of a runtime.
@@ -151,6 +152,8 @@ public final class NodeServices {
                 before instanceof UnitLoader ? node.classPath().classes() : before);
         try {
             return provider.start(this);
+        } catch (LinkageError e) {
+            throw OldJackson.explain(e);
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -1,5 +1,8 @@
 package dev.hypha.transport;
 
+import org.junit.jupiter.api.condition.EnabledIf;
+
+@EnabledIf(value = "hypha.shaded.io.netty.channel.epoll.Epoll#isAvailable", disabledReason = "there is no epoll")
 class TcpEpollTest extends SocketContract {
     @Override
     Endpoint endpoint() {

@@ -2,9 +2,11 @@ package dev.hypha.transport;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("large")
+@EnabledIf(value = "hypha.shaded.io.netty.channel.epoll.Epoll#isAvailable", disabledReason = "there is no epoll")
 class UnixEpollTest extends SocketContract {
     @TempDir
     Path directory;

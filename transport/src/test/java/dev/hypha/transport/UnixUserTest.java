@@ -6,12 +6,15 @@ import dev.hypha.security.PlaintextSecurity;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// A container whose user has a number but no name (`--user 1000`). Java calls such a user `?`.
 @Isolated("the name of the user is the process's")
 @Timeout(60)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
 class UnixUserTest {
     private static final String NAME = "user.name";
 

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,6 +130,7 @@ class SetConfigurationTest extends LocalDriver {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void linkOutOfTheAllowedFolderIsRefusedAlsoIfItComesLater(@TempDir Path outside) throws Exception {
         Path file = Files.writeString(outside.resolve("a.properties"), "a=1");
         Plan plan =

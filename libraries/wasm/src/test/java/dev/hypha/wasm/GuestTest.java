@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -111,6 +113,7 @@ class GuestTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void aGrantedFolderIsACopyThatNoLinkLeadsOutOf(@TempDir Path root) throws Exception {
         Path secret = Files.writeString(root.resolve("secret"), "SECRET!!");
         Path folder = Files.createDirectories(root.resolve("granted/deep")).getParent();

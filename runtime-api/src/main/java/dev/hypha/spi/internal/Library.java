@@ -58,4 +58,9 @@ public interface Library {
     default List<String> quietLoggers() {
         return List.of();
     }
+
+    /// Whether the library needs Jackson, whose version a node then checks at its start.
+    default boolean usesJackson() {
+        return false;
+    }
 }

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFilesTest {
@@ -64,6 +66,7 @@ class AtomicFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void aTreeIsDeletedWithoutWhatItLinksTo() throws IOException {
         Path kept = Files.createDirectories(folder.resolve("foreign/kept"));
         Files.createSymbolicLink(

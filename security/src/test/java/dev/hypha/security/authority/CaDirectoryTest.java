@@ -34,6 +34,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class CaDirectoryTest {
@@ -50,6 +52,7 @@ class CaDirectoryTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void whatOneProcessIssuedTheNextKnows() throws IOException {
         CertificateAuthority made = directory.init(OPTIONS, Passphrase.NONE);
         CertificateSpec spec = CertificateSpec.of(SpiffeId.node("demo", "a"))
@@ -164,6 +167,7 @@ class CaDirectoryTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void whatEndedLongAgoIsForgottenAndTheLedgerStaysSmall() throws IOException {
         CertificateAuthority made = directory.init(OPTIONS, Passphrase.NONE);
         BigInteger old = made.issue(CertificateSpec.of(SpiffeId.node("demo", "a")))

@@ -19,6 +19,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +33,7 @@ class PemKeysTest {
     private Path folder;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void keysAreWrittenForTheirOwnerAloneAndReadAgain() throws Exception {
         PrivateKey key = key("EC", 256);
         Path file = folder.resolve("key.pem");
@@ -46,6 +49,7 @@ class PemKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "rw----r--", "rw--w----", "rw-----w-", "rwxrwxrwx"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void aKeyThatOthersCanReadIsRefused(String mode) throws Exception {
         Path file = folder.resolve("key.pem");
         PemFiles.writeSecret(file, PemKeys.text(key("EC", 256)));
@@ -56,6 +60,7 @@ class PemKeysTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void aKeyThatTheGroupCanReadIsFineAsInKubernetes() throws Exception {
         Path file = folder.resolve("..data-key.pem");
         PrivateKey key = key("EC", 256);

@@ -68,7 +68,7 @@ final class ClassPath {
 
     private static boolean isOwn(Path entry) {
         if (Files.isDirectory(entry)) {
-            return true;
+            return !Files.exists(entry.resolve("hypha/shaded"));
         }
         try (JarFile jar = new JarFile(entry.toFile())) {
             return jar.getEntry(OWN) != null;
@@ -98,7 +98,7 @@ final class ClassPath {
         return bytes.toByteArray();
     }
 
-    private static List<Path> classesIn(Path entry) throws IOException {
+    static List<Path> classesIn(Path entry) throws IOException {
         Path root = Files.isDirectory(entry)
                 ? entry
                 : FileSystems.newFileSystem(entry).getPath("/");

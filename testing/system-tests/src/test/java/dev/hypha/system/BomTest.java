@@ -32,7 +32,7 @@ class BomTest {
 
     @Test
     void listsEveryModuleThatProgramsCanUse() throws IOException {
-        Set<String> modules = all(ROOT.resolve("pom.xml"), "<module>(?:[^<]*/)?([^</]+)</module>");
+        Set<String> modules = all(ROOT.resolve("pom.xml"), "<module>(?!dependencies/)(?:[^<]*/)?([^</]+)</module>");
         modules.removeAll(NOT_FOR_USE);
         Set<String> listed =
                 all(ROOT.resolve("tools/bom/pom.xml"), "<dependency>(?s:.*?)<artifactId>([^<]+)</artifactId>");

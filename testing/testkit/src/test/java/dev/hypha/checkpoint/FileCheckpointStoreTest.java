@@ -35,6 +35,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -103,6 +105,7 @@ class FileCheckpointStoreTest extends CheckpointStoreContract {
 
     /// It may lead back to the directory, or to all that a machine has.
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void noLinkIsFollowedWhenItIsOpened() throws IOException {
         Path store = Files.createDirectories(directory.resolve("store"));
         Path others = Files.createDirectories(directory.resolve("others"));
@@ -117,6 +120,7 @@ class FileCheckpointStoreTest extends CheckpointStoreContract {
 
     /// `lost+found` of a volume's root can be looked into by root alone.
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void whatOthersHaveInTheDirectoryIsLeftAlone() throws IOException {
         Path others = Files.createDirectories(directory.resolve("store/lost+found"));
         Path old = Files.writeString(others.resolve("~old"), "");

@@ -16,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +85,7 @@ class FileDiscoveryTest extends DiscoveryContract {
 
     /// A mounted ConfigMap is `nodes -> ..data/nodes`, and `..data -> ..<time>` is swapped by rename.
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void theSymbolicLinksOfKubernetesAreFollowed() throws Exception {
         Path mount = Files.createDirectory(directory.resolve("mount"));
         version(mount, "..1", "tcp://a:1\n");

@@ -75,6 +75,9 @@ final class UnixSockets {
     ///
     /// @throws IOException if a process listens there, or it is another kind of file
     static Place prepare(Path path) throws IOException {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+            throw new IOException("this system cannot keep other users from a Unix socket; use tcp://127.0.0.1:PORT");
+        }
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             if (!Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                     .isOther()) {

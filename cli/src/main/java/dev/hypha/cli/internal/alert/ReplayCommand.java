@@ -11,6 +11,7 @@ import dev.hypha.cli.internal.support.Subcommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.spi.FileTrouble;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -138,7 +139,8 @@ final class ReplayCommand extends Subcommand {
         if (Files.isDirectory(source)) {
             try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
                 all.filter(it -> Files.isRegularFile(it) && isData(it))
-                        .forEach(it -> files.put(source.relativize(it).toString(), it));
+                        .forEach(
+                                it -> files.put(source.relativize(it).toString().replace(File.separatorChar, '/'), it));
             } catch (UncheckedIOException e) {
                 throw Objects.requireNonNull(e.getCause());
             }

@@ -65,9 +65,13 @@ public final class ClassPathCheck {
     /// @throws ReflectiveOperationException if the program is missing or throws
     public static void main(String[] arguments) throws ReflectiveOperationException {
         atStart(List.of("dev"));
-        Method main = Class.forName(arguments[0]).getDeclaredMethod("main", String[].class);
+        run(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
+    }
+
+    static void run(String program, String[] arguments) throws ReflectiveOperationException {
+        Method main = Class.forName(program).getDeclaredMethod("main", String[].class);
         main.setAccessible(true); // as with java itself, the class need not be public
-        main.invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
+        main.invoke(null, (Object) arguments);
     }
 
     /// Checks this JVM's class path for a command.

@@ -38,7 +38,7 @@ record ClassPathEntry(Path path) {
     }
 
     static boolean isWildcard(String entry) {
-        return entry.equals("*") || entry.endsWith("/*");
+        return entry.equals("*") || entry.endsWith("/*") || entry.endsWith(File.separator + "*");
     }
 
     /// The files of a folder with one of these endings; none if it cannot be read.
@@ -79,7 +79,8 @@ record ClassPathEntry(Path path) {
         Set<String> packages = new HashSet<>();
         if (isFolder()) {
             try (Stream<Path> all = Files.walk(path)) {
-                all.forEach(file -> addPackage(path.relativize(file).toString(), packages));
+                all.forEach(file ->
+                        addPackage(path.relativize(file).toString().replace(File.separatorChar, '/'), packages));
             }
             return packages;
         }

@@ -61,4 +61,9 @@ public final class CoordinationLibrary implements Library {
                                 "Copies of the events that this node has published, delivered or dropped.")
                         .by("hypha.delivery"));
     }
+
+    @Override
+    public boolean usesJackson() {
+        return true;
+    }
 }

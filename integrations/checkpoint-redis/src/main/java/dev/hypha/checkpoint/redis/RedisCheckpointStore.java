@@ -80,10 +80,7 @@ public final class RedisCheckpointStore extends SealedStore {
         pool.setMaxWait(settings.timeout());
         pool.setTestWhileIdle(false);
         pool.setJmxEnabled(false);
-        ConnectionFactory connections = ConnectionFactory.builder()
-                .socketFactory(settings.sockets())
-                .clientConfig(settings.client())
-                .build();
+        ConnectionFactory connections = new ConnectionFactory(settings.sockets(), settings.client());
         RedisCheckpointStore store =
                 new RedisCheckpointStore(settings, new PooledConnectionProvider(connections, pool));
         try {

@@ -5,6 +5,7 @@ import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
+import dev.hypha.spi.internal.NativeLibraries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -60,7 +62,10 @@ public final class RocksCheckpointStore extends SealedStore {
     /// @return the store
     /// @throws CheckpointException if it cannot be opened, or another process has it open
     public static RocksCheckpointStore open(Path directory) {
-        RocksDB.loadLibrary();
+        Optional<String> problem = NativeLibraries.load("RocksDB", RocksDB::loadLibrary);
+        if (problem.isPresent()) {
+            throw new CheckpointException(Kind.UNAVAILABLE, problem.get());
+        }
         RocksCheckpointStore store =
                 new RocksCheckpointStore(directory.toAbsolutePath().normalize());
         try {

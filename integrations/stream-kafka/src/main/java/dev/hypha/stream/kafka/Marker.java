@@ -85,11 +85,12 @@ record Marker(Topic topic, String lane) {
             consumer.seekToBeginning(List.of(partition));
             int idle = 0;
             while (consumer.position(partition) < end) {
+                long before = consumer.position(partition);
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 for (ConsumerRecord<byte[], byte[]> record : records) {
                     last = Arrays.equals(key, record.key()) ? record : last;
                 }
-                idle = records.nextOffsets().isEmpty() ? idle + 1 : 0;
+                idle = consumer.position(partition) == before ? idle + 1 : 0;
                 if (idle == IDLE_POLLS_MAX) {
                     throw new IOException(topic + " does not answer, or has an open transaction;"
                             + " if that lasts, look for it with kafka-transactions.sh find-hanging");

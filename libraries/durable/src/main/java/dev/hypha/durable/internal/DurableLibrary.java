@@ -105,4 +105,9 @@ public final class DurableLibrary implements Library {
     public List<String> quietLoggers() {
         return List.of("com.zaxxer.hikari");
     }
+
+    @Override
+    public boolean usesJackson() {
+        return true;
+    }
 }

@@ -2,10 +2,12 @@ package dev.hypha.graph.rocksdb;
 
 import dev.hypha.graph.spi.RowStore;
 import dev.hypha.graph.spi.RowTable;
+import dev.hypha.spi.internal.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
@@ -47,7 +49,10 @@ final class RocksRowStore implements RowStore {
     }
 
     static RocksRowStore open(Path directory) throws IOException {
-        RocksDB.loadLibrary();
+        Optional<String> problem = NativeLibraries.load("RocksDB", RocksDB::loadLibrary);
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
         try {
             return new RocksRowStore(directory);
         } catch (RocksDBException e) {

@@ -1,6 +1,7 @@
 package dev.hypha.rollout.internal;
 
 import dev.hypha.text.Options;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -65,7 +66,8 @@ public final class AllowList {
             String pattern = normal(each);
             int end = pattern.contains("*") ? pattern.lastIndexOf('/', pattern.indexOf('*')) : pattern.length();
             if (pattern.startsWith(FILE) && end > FILE.length()) {
-                Path folder = followLinks(Path.of(pattern.substring(FILE.length(), end)));
+                // File, unlike Path, reads /C:/data on Windows.
+                Path folder = followLinks(new File(pattern.substring(FILE.length(), end)).toPath());
                 if (compile(normal(folder.toUri().getPath()) + pattern.substring(end))
                         .matcher(subject)
                         .matches()) {
@@ -87,7 +89,7 @@ public final class AllowList {
     /// Reads an address in its normal form, and checks it.
     Optional<URI> address(Options options, String key, String text) {
         try {
-            URI uri = text.startsWith("/") ? Path.of(text).toUri() : new URI(text.replace(" ", "%20"));
+            URI uri = new File(text).isAbsolute() ? Path.of(text).toUri() : new URI(text.replace(" ", "%20"));
             String path = Objects.requireNonNullElse(uri.getPath(), "");
             String authority =
                     Objects.requireNonNullElse(uri.getRawAuthority(), "").toLowerCase(Locale.ROOT);

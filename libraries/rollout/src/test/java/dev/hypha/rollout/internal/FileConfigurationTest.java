@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ class FileConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void driverThatPausesAfterAllItsChecksCannotWrite(boolean deletes, boolean inPlace, @TempDir Path elsewhere)
             throws Exception {
         FileConfiguration files = new FileConfiguration(new AllowList(List.of("*")));
@@ -59,6 +62,7 @@ class FileConfigurationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void allowedFolderMayItselfBeALink() throws Exception {
         Path real = Files.createDirectory(folder.resolve("real"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), real);

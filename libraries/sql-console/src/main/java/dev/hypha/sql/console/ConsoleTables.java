@@ -106,7 +106,7 @@ record ConsoleTables(ApiRequest request) {
     }
 
     private static Optional<JsonNode> given(JsonNode object, String field) {
-        return object.optional(field).filter(value -> !value.isNull());
+        return Optional.ofNullable(object.get(field)).filter(value -> !value.isNull());
     }
 
     private static Instant time(JsonNode text) {

@@ -1,5 +1,6 @@
 package dev.hypha.stream.rocksdb;
 
+import dev.hypha.spi.internal.NativeLibraries;
 import dev.hypha.stream.spi.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,10 @@ public final class RocksState implements StateStore {
     /// Gives each worker a folder of its own below one on a local disk.
     public static StateStore.Factory in(Path parent) {
         return () -> {
-            RocksDB.loadLibrary();
+            Optional<String> problem = NativeLibraries.load("RocksDB", RocksDB::loadLibrary);
+            if (problem.isPresent()) {
+                throw new UncheckedIOException(problem.get(), new IOException(problem.get()));
+            }
             return new RocksState(new StateFolder(parent));
         };
     }

@@ -31,6 +31,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
@@ -101,6 +103,7 @@ class ConnectorsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
     void aJobThatWouldReadItsResultsForEverIsRefused() throws IOException {
         Sink<View> sink = FileSink.into(Files.createSymbolicLink(folder.resolve("link"), folder));
         assertFails("the input 'in' reads the results of the output 'out' again", copy(JsonLines.in(folder), sink));

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.core.internal.bridge.UnitLoader;
@@ -28,7 +30,9 @@ public final class Conversion<T> {
 
         static ObjectMapper create() {
             return JsonMapper.builder()
-                    .typeFactory(TypeFactory.createDefaultInstance())
+                    .typeFactory(TypeFactory.defaultInstance()
+                            .withCache(
+                                    new LRUMap<Object, JavaType>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE).emptyCopy()))
                     .addModules(new Jdk8Module(), new JavaTimeModule())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

@@ -1,7 +1,11 @@
 package dev.hypha.samples.quickstart;
 
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The options of the command line; `./hypha quickstart --help` explains them.
 ///
@@ -22,12 +26,20 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
     /// @param seed determines which workers, and when
     record Harm(boolean kill, boolean chaos, long seed) {}
 
+    private static final int SHARD_KB = 2048;
+
+    /// The manual is a hundredth of the JDK's sources.
+    private static final int MANUAL_SHARD_KB = 16;
+
     static QuickstartOptions parse(String... arguments) {
-        Path jdkSources = Path.of(System.getProperty("java.home"), "lib", "src.zip");
+        return parse(Path.of(System.getProperty("java.home"), "lib", "src.zip"), arguments);
+    }
+
+    static QuickstartOptions parse(Path jdkSources, String... arguments) {
         Path input = jdkSources;
         String pattern = "";
         int nodes = 3;
-        int shardKb = 2048;
+        int shardKb = 0;
         int top = 10;
         boolean kill = false;
         boolean chaos = false;
@@ -54,6 +66,11 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
             throw new IllegalArgumentException(
                     (kill ? "--kill" : "--chaos") + " needs at least 2 nodes: one must be left to carry on");
         }
+        Optional<Path> manual = input.equals(jdkSources) && !Files.exists(input) ? manual() : Optional.empty();
+        input = manual.orElse(input);
+        if (shardKb == 0) {
+            shardKb = manual.isPresent() ? MANUAL_SHARD_KB : SHARD_KB;
+        }
         if (!Files.exists(input)) {
             throw new IllegalArgumentException(
                     input.equals(jdkSources)
@@ -63,9 +80,23 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
                             : "there is no " + input);
         }
         if (pattern.isEmpty()) {
-            pattern = input.equals(jdkSources) ? "*.java" : "*";
+            pattern = input.equals(jdkSources) ? "*.java" : manual.isPresent() ? "*.md" : "*";
         }
         return new QuickstartOptions(input, pattern, nodes, shardKb, top, new Harm(kill, chaos, seed), keep);
+    }
+
+    /// The manual of the checkout or the archive that this class is in.
+    private static Optional<Path> manual() {
+        URL classes =
+                QuickstartOptions.class.getProtectionDomain().getCodeSource().getLocation();
+        for (@Nullable Path folder = Path.of(URI.create(classes.toString()));
+                folder != null;
+                folder = folder.getParent()) {
+            if (Files.exists(folder.resolve("docs", "semantics.md"))) {
+                return Optional.of(folder.resolve("docs"));
+            }
+        }
+        return Optional.empty();
     }
 
     private static String value(String[] arguments, int at) {

@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.spi.internal.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +10,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteJDBCLoader;
 
 /// One connection that writes a SQLite file, and one that reads it. The threads of this process wait in a line for
 /// each, because SQLite's own lock is found by polling.
@@ -36,6 +39,10 @@ final class SqliteDatabase extends Database {
     }
 
     static SqliteDatabase open(Path file) {
+        Optional<String> problem = NativeLibraries.load("SQLite", SQLiteJDBCLoader::initialize);
+        if (problem.isPresent()) {
+            throw Errors.unavailable(problem.get());
+        }
         Path absolute = file.toAbsolutePath();
         try {
             @Nullable Path folder = absolute.getParent();

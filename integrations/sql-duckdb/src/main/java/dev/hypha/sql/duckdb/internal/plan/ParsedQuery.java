@@ -118,7 +118,8 @@ public final class ParsedQuery {
             scope.add(Trees.key(each.path("key")));
         }
         ownNames.addAll(scope);
-        query.forEachEntry((field, part) -> {
+        query.fieldNames().forEachRemaining(field -> {
+            JsonNode part = query.get(field);
             if (field.equals("right") && query.has("cte_name")) {
                 Set<String> recursive = new HashSet<>(scope);
                 recursive.add(Trees.key(query.path("cte_name")));

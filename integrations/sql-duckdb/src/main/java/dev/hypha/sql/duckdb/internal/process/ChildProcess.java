@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.spi.internal.NativeLibraries;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.Frames;
@@ -90,6 +91,10 @@ final class ChildProcess {
             said = new String(errors.readNBytes(500), UTF_8).lines().limit(2).collect(Collectors.joining(" "));
         } catch (IOException e) {
             said = "";
+        }
+        if (said.matches(".*(UnsatisfiedLinkError|DuckDBNative|ExceptionInInitializerError).*")) {
+            return SqlException.Kind.ENGINE.because(
+                    NativeLibraries.problem("DuckDB", folder, "sql.folder or -Djava.io.tmpdir", said));
         }
         return SqlException.Kind.ENGINE.because("the process " + process.pid() + " of the query has ended"
                 + (process.isAlive() ? "" : " with " + process.exitValue())

@@ -1,0 +1,133 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.testkit.internal.Checkout;
+import dev.hypha.testkit.internal.Fixtures;
+import dev.hypha.testkit.internal.PortClaims;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Maven builds applications that have Hypha beside other libraries, and they make a call over mutual TLS.
+@Tag("long")
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(600)
+class ApplicationsTest {
+    private static final Path REPOSITORY = Path.of("target/applications").toAbsolutePath();
+    private static final String CONFIRMED = "[tea] for [spiffe://hypha/client/operator]";
+    private static final String COPY =
+            "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory=";
+    private static final String JAVA = "\"$JAVA_HOME/bin/java\" ";
+
+    @TempDir
+    private static Path keys;
+
+    @TempDir
+    private Path project;
+
+    @BeforeAll
+    static void publishAndIssue() throws Exception {
+        MavenBundle.publish(REPOSITORY);
+        run(
+                keys,
+                "PATH='" + Programs.HOME
+                        + "/bin':$PATH; hypha ca init; hypha ca issue worker; hypha ca issue operator --client;"
+                        + " hypha policy starter --cluster hypha >policy.yaml");
+    }
+
+    private static String run(Path folder, String script) throws Exception {
+        Process shell = MavenBundle.command(REPOSITORY, folder, "bash", "-ec", script)
+                .redirectErrorStream(true)
+                .start();
+        String output = shell.inputReader().lines().collect(Collectors.joining("\n"));
+        assertEquals(0, shell.waitFor(), output);
+        return output;
+    }
+
+    /// Builds a project, and checks that Hypha changes no version of the jars that it has without Hypha.
+    private void build(String name, String options) throws Exception {
+        Fixtures.copy(Path.of("src/test/applications", name), project);
+        String maven = "mvn -B -q -Dhypha.version=" + MavenBundle.VERSION + " " + options + " ";
+        run(project, "mkdir alone; " + maven + COPY + "alone; " + maven + "-Phypha package " + COPY + "lib");
+        assertEquals("", run(project, "comm -23 <(ls alone | grep -E 'netty|slf4j|jackson') <(ls lib)"));
+
+        String endpoint = "tcp://127.0.0.1:" + PortClaims.next();
+        List<String> worker = List.of(
+                "listen=" + endpoint,
+                "security.directory=" + keys.resolve("worker"),
+                "security.policy=" + keys.resolve("policy.yaml"));
+        Files.write(
+                project.resolve("application.properties"),
+                worker.stream().map(each -> "hypha." + each).toList());
+        Files.writeString(
+                project.resolve("worker.properties"),
+                String.join("\n", worker) + "\ncoordination.algorithm=single\ncoordination.members=worker");
+        Files.write(
+                project.resolve("client.properties"),
+                List.of("client=true", "peers=" + endpoint, "security.directory=" + keys.resolve("operator")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aws", "grpc", "lettuce", "lettuce-7", "old"})
+    void besideALibrary(String profile) throws Exception {
+        build("plain", "-P" + profile);
+
+        assertHas(
+                run(project, JAVA + "-cp 'target/classes:lib/*' shop.Shop worker.properties client.properties"),
+                CONFIRMED);
+    }
+
+    @Test
+    void inAShadedJar() throws Exception {
+        build("plain", "-Plettuce,shaded");
+
+        assertHas(
+                run(project, JAVA + "-cp target/shop-1.jar shop.Shop worker.properties client.properties"), CONFIRMED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.5.16", "4.2.0"})
+    void inSpringBoot(String version) throws Exception {
+        build("spring", "-Dboot.version=" + version);
+
+        assertHas(
+                run(project, JAVA + "-jar target/shop-1.jar client.properties"),
+                CONFIRMED,
+                "\"node\":\"worker\"",
+                "\"hypha.",
+                "health/readiness: {\"status\":\"OUT_OF_SERVICE\"");
+    }
+
+    @Test
+    void inKotlin() throws Exception {
+        Fixtures.copy(Programs.HOME.resolve("samples/src/kotlin"), project);
+        String source = Files.readString(project.resolve("src/main/kotlin/com/example/Shop.kt"));
+
+        assertHas(
+                run(project, "mvn -B -q compile exec:exec"),
+                "Bill(cents=42, lines=[Line(article=tea, count=2, note=null)], payments=[Card(digits=1234), Cash])");
+        assertHas(Files.readString(Checkout.file("docs/setup.md")), source.substring(source.indexOf("data class")));
+    }
+
+    @Test
+    void theRuntimeStaysSmall() throws Exception {
+        Fixtures.copy(Programs.HOME.resolve("samples/src/starter"), project);
+        run(project, "mvn -B -q " + COPY + "lib");
+
+        long bytes = Long.parseLong(run(project, "cat lib/*.jar | wc -c").strip());
+        assertTrue(bytes < 12_000_000, bytes + " bytes");
+    }
+}
