@@ -105,7 +105,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit}</argLine>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} ${test.jit.more}</argLine>
     <!-- CONTRIBUTING.md explains the tags. -DexcludedGroups=none runs all tests. -->
     <excludedGroups>process,large,long</excludedGroups>
     <spotless.check.skip>true</spotless.check.skip>
@@ -114,6 +114,7 @@
     <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <!-- That of the toolchain. -->
     <java.command>java</java.command>
+    <test.jit.more/>
     <!-- Set by the profile coverage. -->
     <test.agent/>
     <!-- The binaries that tests use; profiles choose those of other systems. -->
@@ -124,6 +125,11 @@
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+NeverActAsServerClassMachine
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
       -XX:CompileThresholdScaling=0.25 -XX:MetaspaceSize=256m -Xmn256m</test.jit>
+    <!-- For modules that send megabytes over TLS. Only the optimizing compiler uses the processor's AES, without which
+         nodes miss their heartbeats. It gets only the hottest methods, and the others collect no profiles. -->
+    <test.jit.tls>-XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts
+      -XX:Tier4InvocationThreshold=800000 -XX:Tier4CompileThreshold=1600000 -XX:Tier4BackEdgeThreshold=4000000
+      -XX:TieredStopAtLevel=4</test.jit.tls>
 
     <!-- Which versions resolve and why: a newer one is not always complete on Central. -->
     <archunit.version>1.5.1</archunit.version>

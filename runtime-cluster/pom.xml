@@ -14,6 +14,10 @@
   <name>Hypha :: runtime-cluster</name>
   <description>A node among others: discovery, membership, failover</description>
 
+  <properties>
+    <test.jit.more>${test.jit.tls}</test.jit.more>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -14,6 +14,10 @@
   <name>Hypha :: transport</name>
   <description>Frames, connections and channels between nodes</description>
 
+  <properties>
+    <test.jit.more>${test.jit.tls}</test.jit.more>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -39,7 +39,7 @@ class BenchmarksTest {
             graphs.GraphProcesses FOLDER rmat-8             | an iteration
             cluster.FanOut                                  | ratio
             cluster.ClusterGrowth                           | of a stop
-            code.CodeSpeed                                  | a metered sieve
+            code.CodeSpeed                                  | a metered call
             """)
     void itsResultsAreRight(String command, String printed) throws Exception {
         check("dev.hypha.bench." + command, printed);

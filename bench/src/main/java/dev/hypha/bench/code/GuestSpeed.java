@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.InTurns;
+import dev.hypha.bench.support.Size;
 import dev.hypha.wasm.HostFunctions;
 import dev.hypha.wasm.LocalModule;
 import dev.hypha.wasm.WasmOptions;
@@ -49,7 +50,12 @@ final class GuestSpeed {
                     1,
                     () -> check(fresh, "count", "0"),
                     () -> bare.get().export("count").apply());
-            InTurns.measure("a metered sieve", () -> check(metered, "primes", "78498"));
+            // The sieve has a fixed size, and takes the interpreter half a minute without the optimizing compiler.
+            if (Size.isTiny()) {
+                InTurns.measure("a metered call", () -> check(metered, "count", "0"));
+            } else {
+                InTurns.measure("a metered sieve", () -> check(metered, "primes", "78498"));
+            }
         }
     }
 
