@@ -88,7 +88,7 @@ public final class CallFailedException extends RuntimeException {
     /// Throws the [function's exception][#thrown] if it is of a class.
     ///
     /// ```java
-    /// throw failed.rethrow(OutOfStock.class).rethrow(CardDeclined.class);
+    /// throw failed.rethrow(OutOfStock.class).rethrow(UnknownCustomer.class);
     /// ```
     ///
     /// @param type the class

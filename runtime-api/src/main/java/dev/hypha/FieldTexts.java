@@ -150,7 +150,7 @@ final class FieldTexts {
         spend(text.length());
         @Nullable Function<String, Object> parser = PARSERS.get(boxed(raw));
         if (parser != null) {
-            return parser.apply(text);
+            return parse(path, text, parser);
         }
         if (raw.isEnum()) {
             return Stream.of(raw.getEnumConstants())
@@ -159,7 +159,17 @@ final class FieldTexts {
                     .orElseThrow(() ->
                             new IllegalArgumentException("its field " + path + " has the unknown constant " + text));
         }
-        return raw.isRecord() ? getRecord(path, raw) : getElements(path, type, Integer.parseInt(text));
+        return raw.isRecord() ? getRecord(path, raw) : getElements(path, type, parse(path, text, Integer::valueOf));
+    }
+
+    /// The parser's own message would put the value into the log.
+    private static <T> T parse(String path, String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "its field " + path + " has another type on the node that has thrown it");
+        }
     }
 
     private Object getRecord(String path, Class<?> type) throws ReflectiveOperationException {

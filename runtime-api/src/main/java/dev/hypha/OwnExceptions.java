@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /// Makes a function's exception again, as a class that its caller names.
 final class OwnExceptions {
@@ -49,7 +50,7 @@ final class OwnExceptions {
         } catch (ReflectiveOperationException | RuntimeException e) {
             String problem = "HYP-CALL-020 " + data.type() + " cannot be thrown here as " + named.getName() + ": "
                     + Objects.requireNonNullElse(e.getMessage(), e.toString());
-            System.getLogger(CallFailedException.class.getName()).log(System.Logger.Level.WARNING, problem);
+            LoggerFactory.getLogger(CallFailedException.class).warn(problem);
             failed.addSuppressed(new IllegalArgumentException(problem, e));
             return Optional.empty();
         }

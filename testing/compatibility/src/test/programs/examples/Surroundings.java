@@ -48,6 +48,7 @@ abstract class Surroundings {
     List<String> shards;
     List<Month> months;
     List<Order> orders;
+    dev.hypha.CallFailedException failed;
     State state;
     Tariff loaded;
     Geocoder geocoder;
@@ -104,6 +105,17 @@ final class Prices {
 }
 
 final class Geocoder {}
+
+final class Invoice {}
+
+abstract class OutOfStock extends Exception {
+    abstract String article();
+}
+
+final class Stock {
+    @DistributedFunction
+    static void reserve(String article) throws OutOfStock {}
+}
 
 final class UnknownCustomer extends RuntimeException {}
 

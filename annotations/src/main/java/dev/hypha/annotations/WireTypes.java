@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 /// fields are included if they are in the same package. The list holds for all functions of its compilation.
 ///
 /// ```java
-/// @WireTypes({Invoice.class, Customer.class})
-/// final class Billing { ... }
+/// @WireTypes(Invoice.class)
+/// final class Billing {}
 /// ```
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -31,7 +31,7 @@ final class ListedTypes {
     /// Looks at classes and their nested classes.
     void discover(Collection<? extends Element> classes) {
         for (TypeElement each : ElementFilter.typesIn(classes)) {
-            if (each.getAnnotation(WireType.class) != null || each.getAnnotation(WireTypes.class) != null) {
+            if (each.getAnnotation(WireType.class) != null || !listOf(each).isEmpty()) {
                 annotated.add(each.getQualifiedName().toString());
             }
             if (KotlinClasses.isData(each)) {
@@ -47,6 +47,7 @@ final class ListedTypes {
     }
 
     /// The values of a class's [WireTypes]: a type each, or a text if the type does not exist yet.
+    /// `getAnnotation` would fail then.
     static List<Object> listOf(TypeElement owner) {
         return owner.getAnnotationMirrors().stream()
                 .filter(each -> each.getAnnotationType().toString().equals(WireTypes.class.getName()))

@@ -1,7 +1,6 @@
 package dev.hypha.processor;
 
 import dev.hypha.annotations.WireType;
-import dev.hypha.annotations.WireTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +39,7 @@ final class TypeCatalogues {
             done.add(owner.toString());
             if (!problems.any() && !listed.isEmpty()) {
                 models.add(new ClassModel(owner, List.of(), listed));
-            } else if (owner.getAnnotation(WireTypes.class) != null) {
+            } else if (!ListedTypes.listOf(owner).isEmpty()) {
                 errors.addAll(problems);
             } else {
                 errors.addAsNotes(problems); // released programs may have a marked class that they never send

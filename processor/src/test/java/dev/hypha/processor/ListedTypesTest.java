@@ -90,7 +90,8 @@ final class ListedTypesTest {
         "java.nio.file.Path, names a file of one machine",
         "com.google.common.collect.ImmutableList, do not know this collection",
         "org.opentest4j.ValueWrapper, ValueWrapper.value is java.io.Serializable",
-        "int[], list only classes"
+        "int[], list only classes",
+        "Missing, cannot find symbol"
     })
     void noListAdmitsWhatCannotTravel(String type, String error) {
         assertThat(compile("@WireTypes(" + type + ".class) interface Models {}"))

@@ -96,7 +96,7 @@ class RefusalTest {
                 arguments("a priority queue for threads", new PriorityBlockingQueue<>(List.of(2, 1))),
                 arguments("a map of a library that ignores case", new Headers("accept")),
                 arguments("its keys", new Headers("accept").keySet()),
-                arguments("a date of a library", new java.util.Date(0) {}),
+                arguments("a date of a library", new LibraryDate()),
                 arguments("a blocking queue", new ArrayBlockingQueue<>(1)),
                 arguments("an unlisted enum", RetentionPolicy.CLASS),
                 arguments("a type of the library", Float16.valueOf(1f)),
@@ -149,7 +149,7 @@ class RefusalTest {
     static Stream<Arguments> remedies() {
         TreeMap<String, Integer> byLength = new TreeMap<>(Comparator.comparingInt(String::length));
         return Stream.of(
-                arguments(new Box<>(List.of(1, new java.util.Date(0) {})), "Box.content[1]", "new java.util.Date("),
+                arguments(new Box<>(List.of(1, new LibraryDate())), "Box.content[1]", "new java.util.Date("),
                 arguments(Optional.of(Map.of("k", new Unlisted(1))), "Optional.value", "mention it in the signature"),
                 arguments(new Box<>(new ArrayBlockingQueue<>(1)), "Box.content", "new ArrayDeque<>(...)"),
                 arguments(new Box<>(new IdentityHashMap<>()), "Box.content", "new LinkedHashMap<>(...)"),
@@ -410,4 +410,7 @@ class RefusalTest {
                     : method.getName().equals("toString") ? "proxy" : null;
         }
     }
+
+    @SuppressWarnings("JavaUtilDate") // libraries have such classes
+    static final class LibraryDate extends java.util.Date {}
 }

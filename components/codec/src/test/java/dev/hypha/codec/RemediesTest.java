@@ -102,7 +102,7 @@ class RemediesTest {
                 new Refused(new RefusalTest.Headers("accept"), Map.class, Copy.MAP),
                 new Refused(new RefusalTest.Headers("accept").keySet(), Set.class, Copy.SET_IGNORING_CASE),
                 new Refused(new RefusalTest.Headers("accept").keySet(), Set.class, Copy.SET),
-                new Refused(new Date(1) {}, Date.class, Copy.DATE));
+                new Refused(new RefusalTest.LibraryDate(), Date.class, Copy.DATE));
     }
 
     private static String withoutCopies(String message) {

@@ -100,7 +100,7 @@ final class DnsClient implements AutoCloseable {
             throws DiscoveryFailedException, InterruptedException {
         Future<AddressedEnvelope<DnsResponse, InetSocketAddress>> query =
                 resolver.query(server, new DefaultDnsQuestion(name + ".", type));
-        query.await();
+        var _ = query.await();
         AddressedEnvelope<DnsResponse, InetSocketAddress> envelope = query.getNow();
         if (envelope == null) {
             throw unreachable(name, query.cause());

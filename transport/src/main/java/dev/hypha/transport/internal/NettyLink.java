@@ -153,10 +153,10 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
         context().flush();
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         if (waiting != null && !waiting.isEmpty()) {
-            context().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> whenDrained.run());
+            var _ = context().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> whenDrained.run());
         } else if (bytesSincePause >= WRITE_BYTES_MAX) {
             // Only a scheduled task waits for the next reads, and only its listener runs if the loop ends before.
-            loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(_ -> whenDrained.run());
+            var _ = loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(_ -> whenDrained.run());
         } else {
             return true;
         }

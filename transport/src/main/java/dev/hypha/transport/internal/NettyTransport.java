@@ -96,7 +96,7 @@ public final class NettyTransport implements Transport {
             UnixSockets.Place place = UnixSockets.prepare(endpoint.path());
             try {
                 Channel channel = bind(endpoint, io.unix(place.hidden()), setup);
-                channel.closeFuture().addListener(_ -> place.remove());
+                var _ = channel.closeFuture().addListener(_ -> place.remove());
                 place.publish();
                 return new OpenListener(endpoint, channel);
             } finally {
@@ -163,7 +163,7 @@ public final class NettyTransport implements Transport {
         }
         ChannelFuture connected = bootstrap.connect(address);
         try {
-            connected.await();
+            var _ = connected.await();
         } catch (InterruptedException e) {
             var _ = connected.channel().close();
             throw e;
@@ -264,7 +264,7 @@ public final class NettyTransport implements Transport {
         FrameConnection connection = link.connection();
         connections.add(connection);
         totals.opened(connection.traffic());
-        channel.closeFuture().addListener(_ -> connections.remove(connection));
+        var _ = channel.closeFuture().addListener(_ -> connections.remove(connection));
         var _ = connection.ended().thenRun(() -> {
             totals.closed(connection.traffic());
             connection.upkeep().expelled().ifPresent(totals::refused);
@@ -313,19 +313,19 @@ public final class NettyTransport implements Transport {
     private void end(Consumer<FrameConnection> how) {
         closing = true;
         unwatch.run();
-        listeners.close().awaitUninterruptibly();
+        var _ = listeners.close().awaitUninterruptibly();
         connections.forEach(how);
         long end = System.nanoTime() + options.closeTimeout().toNanos();
         while (!connections.isEmpty() && System.nanoTime() < end) {
             java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
         }
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
     private record OpenListener(Endpoint endpoint, Channel channel) implements Listener {
         @Override
         public void close() {
-            channel.close().awaitUninterruptibly();
+            var _ = channel.close().awaitUninterruptibly();
         }
     }
 }

@@ -45,7 +45,7 @@ class LoopWatchTest {
         } finally {
             answer.complete(null);
             memory.stop();
-            network.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+            var _ = network.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }
     }
 
