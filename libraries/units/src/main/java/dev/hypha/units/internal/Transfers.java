@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,6 +80,14 @@ final class Transfers {
         return Stream.concat(Stream.of(version.manifest()), named).distinct();
     }
 
+    /// Asks for the manifest before it reads it. In the other order, a manifest that arrived in between would make
+    /// the version seem complete.
+    private List<Blob> missingOf(UnitState.Version version, Predicate<Blob> isHere) {
+        return isHere.test(version.manifest())
+                ? filesOf(version).filter(isHere.negate()).toList()
+                : List.of(version.manifest());
+    }
+
     private Stream<Blob> wanted() {
         return Stream.concat(states.versions(), proposals.keySet().stream().map(Proposal::version))
                 .flatMap(this::filesOf)
@@ -87,14 +96,13 @@ final class Transfers {
 
     List<Blob> missing() {
         return states.versions()
-                .flatMap(this::filesOf)
+                .flatMap(each -> missingOf(each, folder::has).stream())
                 .distinct()
-                .filter(each -> !folder.has(each))
                 .toList();
     }
 
     boolean hasAll(UnitState.Version version) {
-        return filesOf(version).allMatch(folder::has);
+        return missingOf(version, folder::has).isEmpty();
     }
 
     boolean isWorker(NodeId id) {
@@ -110,8 +118,7 @@ final class Transfers {
     synchronized List<Blob> expect(UnitState.Version version, NodeId deployer) {
         Proposal proposal = new Proposal(version, deployer);
         proposals.put(proposal, System.nanoTime());
-        List<Blob> missing =
-                filesOf(version).filter(each -> !folder.verify(each)).toList();
+        List<Blob> missing = missingOf(version, folder::verify);
         try {
             checkSize(version, missing);
         } catch (UnitException e) {
@@ -226,7 +233,7 @@ final class Transfers {
         filesOf(version).forEach(folder::verify);
         long until = System.nanoTime() + SEARCH_PAUSE.toNanos();
         while (!hasAll(version) && System.nanoTime() - until < 0) {
-            fetch(() -> filesOf(version).filter(each -> !folder.has(each)).toList());
+            fetch(() -> missingOf(version, folder::has));
             if (!hasAll(version)) {
                 Thread.sleep(CONNECT_PAUSE); // a worker that has just started does not know the others yet
             }
