@@ -47,6 +47,24 @@ public record RetryPolicy(int attempts, Duration pause, Duration pauseMax) {
         return new RetryPolicy(attempts, Duration.ofMillis(50), Duration.ofSeconds(2));
     }
 
+    /// Attempts for about so long, as jobs need them to outlast an outage. The wait between them starts at 5 s and
+    /// grows to at most an hour.
+    ///
+    /// @param time the least sum of all waits, such as three days
+    /// @return the policy
+    public static RetryPolicy during(Duration time) {
+        Duration first = Duration.ofSeconds(5);
+        Duration longest = Duration.ofHours(1);
+        long attempts = 1;
+        Duration left = time;
+        for (Duration wait = first; left.isPositive() && wait.compareTo(longest) < 0; wait = wait.multipliedBy(2)) {
+            left = left.minus(wait);
+            attempts++;
+        }
+        attempts += left.isPositive() ? left.minusNanos(1).toHours() + 1 : 0;
+        return new RetryPolicy(Math.clamp(attempts, 1, Integer.MAX_VALUE), first, longest);
+    }
+
     /// The wait before an attempt.
     ///
     /// @param attempt the number of the next attempt, from 2
@@ -90,5 +108,12 @@ public record RetryPolicy(int attempts, Duration pause, Duration pauseMax) {
     /// @return the rules for [Call#retrying(RetryRules)]
     public RetryRules evenIfChildrenGaveUp() {
         return RetryRules.of(this).evenIfChildrenGaveUp();
+    }
+
+    /// This policy, also applied when a run of a durable call times out: see [RetryRules#evenAfterTimeout].
+    ///
+    /// @return the rules for [Call#retrying(RetryRules)]
+    public RetryRules evenAfterTimeout() {
+        return RetryRules.of(this).evenAfterTimeout();
     }
 }

@@ -22,16 +22,19 @@ public final class RetryRules {
     private final List<String> excepted;
     private final List<Predicate<? super Failure>> conditions;
     private final boolean evenIfChildrenGaveUp;
+    private final boolean evenAfterTimeout;
 
     private RetryRules(
             RetryPolicy policy,
             List<String> excepted,
             List<Predicate<? super Failure>> conditions,
-            boolean evenIfChildrenGaveUp) {
+            boolean evenIfChildrenGaveUp,
+            boolean evenAfterTimeout) {
         this.policy = policy;
         this.excepted = List.copyOf(excepted);
         this.conditions = List.copyOf(conditions);
         this.evenIfChildrenGaveUp = evenIfChildrenGaveUp;
+        this.evenAfterTimeout = evenAfterTimeout;
     }
 
     /// The rules of a policy, without exceptions.
@@ -39,7 +42,7 @@ public final class RetryRules {
     /// @param policy how often to try
     /// @return the rules
     public static RetryRules of(RetryPolicy policy) {
-        return new RetryRules(Objects.requireNonNull(policy, "policy"), List.of(), List.of(), false);
+        return new RetryRules(Objects.requireNonNull(policy, "policy"), List.of(), List.of(), false, false);
     }
 
     /// The same rules, but exceptions of these classes and their subclasses are not retried, nor are exceptions
@@ -79,7 +82,7 @@ public final class RetryRules {
             }
             more.add(name);
         }
-        return new RetryRules(policy, more, conditions, evenIfChildrenGaveUp);
+        return new RetryRules(policy, more, conditions, evenIfChildrenGaveUp, evenAfterTimeout);
     }
 
     /// The same rules, but failures for which `condition` holds are not retried.
@@ -95,7 +98,7 @@ public final class RetryRules {
     public RetryRules unless(Predicate<? super Failure> condition) {
         List<Predicate<? super Failure>> more = new ArrayList<>(conditions);
         more.add(Objects.requireNonNull(condition, "condition"));
-        return new RetryRules(policy, excepted, more, evenIfChildrenGaveUp);
+        return new RetryRules(policy, excepted, more, evenIfChildrenGaveUp, evenAfterTimeout);
     }
 
     /// The same rules, but the call is also retried if its function let the [CallFailedException] of a call that
@@ -107,7 +110,15 @@ public final class RetryRules {
     ///
     /// @return the new rules
     public RetryRules evenIfChildrenGaveUp() {
-        return new RetryRules(policy, excepted, conditions, true);
+        return new RetryRules(policy, excepted, conditions, true, evenAfterTimeout);
+    }
+
+    /// The same rules, but a durable call of an idempotent function is also retried if a run exceeds [Call#within]. A
+    /// spawned call is not, because its deadline covers all attempts.
+    ///
+    /// @return the new rules
+    public RetryRules evenAfterTimeout() {
+        return new RetryRules(policy, excepted, conditions, evenIfChildrenGaveUp, true);
     }
 
     /// The policy for failures that are not excepted.
@@ -167,12 +178,20 @@ public final class RetryRules {
         return evenIfChildrenGaveUp;
     }
 
+    /// Whether [#evenAfterTimeout] was used. For runtimes that store the rules.
+    ///
+    /// @return true if it was
+    public boolean retriesAfterTimeout() {
+        return evenAfterTimeout;
+    }
+
     /// The policy and its exceptions.
     @Override
     public String toString() {
         return policy
                 + (excepted.isEmpty() ? "" : " except " + String.join(", ", excepted))
                 + (conditions.isEmpty() ? "" : " unless a condition holds")
-                + (evenIfChildrenGaveUp ? " even if children gave up" : "");
+                + (evenIfChildrenGaveUp ? " even if children gave up" : "")
+                + (evenAfterTimeout ? " even after a timeout" : "");
     }
 }

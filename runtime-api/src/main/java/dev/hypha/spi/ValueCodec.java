@@ -1,5 +1,7 @@
 package dev.hypha.spi;
 
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Converts values to bytes and back, for the types of a set of catalogues. Thread-safe.
@@ -29,4 +31,13 @@ public interface ValueCodec {
     /// @return the copy; may be the value itself if it is immutable
     @Nullable
     Object copy(@Nullable Object value);
+
+    /// Returns the codec for values that are stored and read again. Sets and maps have the same order in every process,
+    /// also those of `Set.of` and those that hash enums. The format is the same.
+    ///
+    /// @param fields receives each class that is read, with the names of the fields that its writer had
+    /// @return the codec
+    default ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
+        return this;
+    }
 }

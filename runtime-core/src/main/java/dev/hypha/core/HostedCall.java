@@ -75,6 +75,13 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     }
 
     @Override
+    public boolean hasSpawned() {
+        return target() instanceof LocalExecution here
+                && here.familyOrNull() instanceof Family members
+                && !members.children().isEmpty();
+    }
+
+    @Override
     void checkpointed(Checkpoint checkpoint, Object source) {
         run.checkpointed(checkpoint.asBuffer());
     }

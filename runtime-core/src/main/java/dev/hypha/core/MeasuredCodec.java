@@ -4,7 +4,9 @@ import dev.hypha.spi.NodeReadings.CodecReadings;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Measures the bytes and the time that a codec processes. A node has one only if it has listeners.
@@ -15,8 +17,8 @@ final class MeasuredCodec implements ValueCodec {
     private static final int PERIOD = 16;
 
     private final ValueCodec codec;
-    private final Side writing = new Side();
-    private final Side reading = new Side();
+    private final Side writing;
+    private final Side reading;
 
     /// The measurements of one direction.
     private static final class Side {
@@ -38,7 +40,18 @@ final class MeasuredCodec implements ValueCodec {
     }
 
     MeasuredCodec(ValueCodec codec) {
+        this(codec, new Side(), new Side());
+    }
+
+    private MeasuredCodec(ValueCodec codec, Side writing, Side reading) {
         this.codec = codec;
+        this.writing = writing;
+        this.reading = reading;
+    }
+
+    @Override
+    public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
+        return new MeasuredCodec(codec.forStore(fields), writing, reading);
     }
 
     CodecReadings readings() {

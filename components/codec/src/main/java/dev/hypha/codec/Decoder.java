@@ -17,6 +17,7 @@ final class Decoder extends Engine {
     private final Fory fory;
     private final ForeignVersions versions;
     private final MemoryBuffer input = MemoryBuffer.fromByteArray(NOTHING);
+    private @Nullable StoredRead stored;
 
     Decoder(ForyFactory factory, CodecLimits limits, Nesting[] nestings) {
         super(nestings);
@@ -38,8 +39,9 @@ final class Decoder extends Engine {
 
     /// Reads a value at a level of nesting of user codecs.
     @Nullable
-    Object read(WireReader in, int atLevel) {
+    Object read(WireReader in, int atLevel, @Nullable StoredRead asStored) {
         start(atLevel);
+        stored = asStored;
         ByteBuffer from = in.buffer();
         int size = Math.min(from.remaining(), limits.bytesMax());
         if (from.hasArray()) {
@@ -60,7 +62,19 @@ final class Decoder extends Engine {
             throw size < from.remaining() && input.readerIndex() >= size - Long.BYTES ? tooManyBytes(e) : e;
         } finally {
             input.initHeapBuffer(NOTHING, 0, 0);
+            stored = null;
         }
+    }
+
+    @Override
+    Nesting nested() {
+        Nesting plain = super.nested();
+        return stored == null ? plain : new Nesting(plain.codec(), plain.level(), stored);
+    }
+
+    /// Whether a set or a map of this read keeps the order in which it was written.
+    boolean keepsOrder(boolean immutable, int size) {
+        return stored != null && size > 1 && stored.keepsOrder(immutable);
     }
 
     /// Does the same as Fory's own method, but the versions of types are still available after an error.
@@ -74,6 +88,9 @@ final class Decoder extends Engine {
             }
             Object value = context.readRootRef();
             versions.check(context);
+            if (stored != null) {
+                ForeignVersions.reportFields(context, stored.fields());
+            }
             return value;
         } catch (RuntimeException | Error e) {
             if (hasOverflown(e)) {

@@ -1,6 +1,5 @@
 package dev.hypha.codec;
 
-import dev.hypha.spi.ValueCodec;
 import org.jspecify.annotations.Nullable;
 
 /// A Fory instance for one direction. Only one thread may use it at a time.
@@ -18,7 +17,7 @@ abstract sealed class Engine permits Encoder, Decoder {
     }
 
     /// The codec for values that a user's codec writes and reads.
-    ValueCodec nested() {
+    Nesting nested() {
         int next = level + 1;
         if (next >= nestings.length) {
             throw WireErrors.limit("a nesting of codecs", next, "CODEC_NESTING_MAX", nestings.length - 1L);

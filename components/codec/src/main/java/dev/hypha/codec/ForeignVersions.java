@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.fory.collection.ObjectArray;
 import org.apache.fory.context.ReadContext;
@@ -61,6 +62,16 @@ final class ForeignVersions {
                     throw WireErrors.malformed(name + " has another type");
                 }
             });
+        }
+    }
+
+    static void reportFields(ReadContext context, BiConsumer<Class<?>, Set<String>> fields) {
+        ObjectArray<TypeInfo> read = context.getMetaReadContext().readTypeInfos;
+        for (int i = 0; i < read.size; i++) {
+            @Nullable TypeDef there = read.get(i).getTypeDef();
+            if (there != null) {
+                fields.accept(read.get(i).getType(), componentsOf(there).keySet());
+            }
         }
     }
 

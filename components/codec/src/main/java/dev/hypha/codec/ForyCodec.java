@@ -9,6 +9,8 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.apache.fory.serializer.Serializers;
 import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,7 @@ public final class ForyCodec implements ValueCodec {
         ForyFactory factory = new ForyFactory(types, standIns, limits, generatesCode, unloadable);
         Nesting[] nestings = new Nesting[CODEC_NESTING_MAX + 1];
         for (int level = 0; level < nestings.length; level++) {
-            nestings[level] = new Nesting(this, level);
+            nestings[level] = new Nesting(this, level, null);
         }
         int concurrency = Runtime.getRuntime().availableProcessors() * 2;
         encoders = new EnginePool<>(concurrency, () -> new Encoder(factory, limits, nestings));
@@ -140,7 +142,12 @@ public final class ForyCodec implements ValueCodec {
 
     @Override
     public @Nullable Object read(WireReader in) {
-        return read(in, 0);
+        return read(in, 0, null);
+    }
+
+    @Override
+    public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
+        return new StoreCodec(this, fields);
     }
 
     @Override
@@ -154,6 +161,11 @@ public final class ForyCodec implements ValueCodec {
         WireWriter out = new WireWriter(this, ByteBuffer.allocate(COPY_INITIAL_BYTES));
         write(value, out, 0);
         return read(new WireReader(this, out.buffer().flip()));
+    }
+
+    boolean mayContainCollections(Object value) {
+        Shape shape = shapes.get(value.getClass());
+        return !shape.immutable() && shape.kind() != Shape.Kind.PRIMITIVES;
     }
 
     /// Copies an array of primitives.
@@ -196,10 +208,10 @@ public final class ForyCodec implements ValueCodec {
     }
 
     @Nullable
-    Object read(WireReader in, int level) {
+    Object read(WireReader in, int level, @Nullable StoredRead stored) {
         Decoder decoder = decoders.take();
         try {
-            return decoder.read(in, level);
+            return decoder.read(in, level, stored);
         } finally {
             decoders.give(decoder);
         }

@@ -64,9 +64,10 @@ final class ForyFactory {
     }
 
     /// Creates an instance for reading.
-    Fory reader(Engine engine) {
+    Fory reader(Decoder engine) {
         Fory fory = create(engine, readers, true); // otherwise it creates strings with an invalid encoding
         OwnSerializers.registerForReading(fory);
+        HashedSerializers.register((ClassResolver) fory.getTypeResolver(), engine);
         fory.getTypeResolver().finishRegistration();
         return fory;
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The codec for values that a user's codec writes inside another value. It is the same codec, with the current level
 /// of nesting.
-record Nesting(ForyCodec codec, int level) implements ValueCodec {
+record Nesting(ForyCodec codec, int level, @Nullable StoredRead stored) implements ValueCodec {
     @Override
     public void write(@Nullable Object value, WireWriter out) {
         codec.write(value, out, level);
@@ -15,7 +15,7 @@ record Nesting(ForyCodec codec, int level) implements ValueCodec {
 
     @Override
     public @Nullable Object read(WireReader in) {
-        return codec.read(in, level);
+        return codec.read(in, level, stored);
     }
 
     @Override

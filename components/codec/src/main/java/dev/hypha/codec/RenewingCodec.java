@@ -4,6 +4,8 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,11 @@ final class RenewingCodec implements ValueCodec {
     @Override
     public void write(@Nullable Object value, WireWriter out) {
         current.write(value, out);
+    }
+
+    @Override
+    public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
+        return current.forStore(fields);
     }
 
     @Override

@@ -34,5 +34,8 @@ public interface StoredRun {
 
         /// Asks the function to stop, because its call continues elsewhere.
         void move();
+
+        /// Whether calls that the function has spawned have not ended.
+        boolean hasSpawned();
     }
 }

@@ -1,0 +1,88 @@
+package dev.hypha.codec;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.fory.context.ReadContext;
+import org.apache.fory.resolver.ClassResolver;
+import org.apache.fory.serializer.collection.CollectionSerializer;
+import org.apache.fory.serializer.collection.MapSerializer;
+
+/// Reads the sets and maps whose order can differ between processes. Fory's own serializers do the work, unless a
+/// [StoredRead] wants the written order.
+@SuppressWarnings({"unchecked", "rawtypes"}) // Fory's methods take raw types
+final class HashedSerializers {
+    private HashedSerializers() {}
+
+    static void register(ClassResolver types, Decoder decoder) {
+        for (Class<?> type :
+                List.of(HashSet.class, Set.of(1).getClass(), Set.of(1, 2, 3).getClass())) {
+            types.registerInternalSerializer(type, new Sets(types, type, decoder));
+        }
+        for (Class<?> type : List.of(HashMap.class, Map.of(1, 1, 2, 2).getClass())) {
+            types.registerInternalSerializer(type, new Maps(types, type, decoder));
+        }
+    }
+
+    private static final class Sets extends CollectionSerializer<Set<?>> {
+        private final CollectionSerializer<Set<?>> usual;
+        private final Decoder decoder;
+        private final boolean immutable;
+
+        Sets(ClassResolver types, Class type, Decoder decoder) {
+            super(types, type, true);
+            this.usual = (CollectionSerializer) types.getSerializer(type);
+            this.decoder = decoder;
+            this.immutable = type != HashSet.class;
+        }
+
+        @Override
+        public Collection newCollection(ReadContext context, boolean elementReadAlwaysAdvances) {
+            Collection empty = usual.newCollection(context, elementReadAlwaysAdvances);
+            int size = usual.getAndClearNumElements();
+            setNumElements(size);
+            return decoder.keepsOrder(immutable, size) ? new LinkedHashSet<>() : empty;
+        }
+
+        @Override
+        public Set<?> onCollectionRead(Collection read) {
+            return immutable && read instanceof LinkedHashSet<?> linked
+                    ? Collections.unmodifiableSet(linked)
+                    : usual.onCollectionRead(read);
+        }
+    }
+
+    private static final class Maps extends MapSerializer<Map<?, ?>> {
+        private final MapSerializer<Map<?, ?>> usual;
+        private final Decoder decoder;
+        private final boolean immutable;
+
+        Maps(ClassResolver types, Class type, Decoder decoder) {
+            super(types, type, true);
+            this.usual = (MapSerializer) types.getSerializer(type);
+            this.decoder = decoder;
+            this.immutable = type != HashMap.class;
+        }
+
+        @Override
+        public Map newMap(ReadContext context, boolean entryReadAlwaysAdvances) {
+            Map empty = usual.newMap(context, entryReadAlwaysAdvances);
+            int size = usual.getAndClearNumElements();
+            setNumElements(size);
+            return decoder.keepsOrder(immutable, size) ? new LinkedHashMap<>() : empty;
+        }
+
+        @Override
+        public Map<?, ?> onMapRead(Map read) {
+            return immutable && read instanceof LinkedHashMap<?, ?> linked
+                    ? Collections.unmodifiableMap(linked)
+                    : usual.onMapRead(read);
+        }
+    }
+}
