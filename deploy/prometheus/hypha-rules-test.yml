@@ -544,6 +544,22 @@ tests:
               summary: "Durable calls have failed"
               description: "They stay until they are retried. See 'hypha durable ls --state failed'."
 
+  - name: HyphaDurableCallsBlocked fires for a, and not for b
+    interval: 1m
+    input_series:
+      - series: 'hypha_durable_runs_total{job="a",hypha_outcome="blocked"}'
+        values: "0+1x40"
+      - series: 'hypha_durable_runs_total{job="b",hypha_outcome="blocked"}'
+        values: "0 5x40"
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: HyphaDurableCallsBlocked
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: "Durable calls do not fit the deployed code"
+              description: "The workers' logs name them, with HYP-DUR-021 or HYP-DUR-019."
+
   - name: HyphaDurableStoreDown fires for a, and not for b
     interval: 1m
     input_series:

@@ -353,6 +353,15 @@ groups:
           summary: "Durable calls have failed"
           description: "They stay until they are retried. See 'hypha durable ls --state failed'."
 
+      - alert: HyphaDurableCallsBlocked
+        expr: sum by (job) (increase(hypha_durable_runs_total{hypha_outcome="blocked"}[15m])) > 0
+        for: 20m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Durable calls do not fit the deployed code"
+          description: "The workers' logs name them, with HYP-DUR-021 or HYP-DUR-019."
+
       - alert: HyphaDurableStoreDown
         expr: hypha_durable_store_up == 0
         for: 2m

@@ -1,9 +1,7 @@
 package dev.hypha.durable;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
+import dev.hypha.spi.internal.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -16,21 +14,21 @@ import org.jspecify.annotations.Nullable;
 /// Computes the occurrences of a [Cron]. The library only sees times without a zone, because it skips a day on which
 /// the time does not exist.
 final class CronTimes {
-    private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+    private static final String EVERY = "@every ";
 
-    private final ExecutionTime times;
+    private final CronFields times;
     private final ZoneRules rules;
     private final boolean everyHour;
 
-    CronTimes(String expression, ZoneId zone) {
-        this.times = ExecutionTime.forCron(PARSER.parse(expression));
+    private CronTimes(String expression, ZoneId zone) {
+        this.times = new CronFields(expression);
         this.rules = zone.getRules();
-        this.everyHour = expression.split(" ", -1)[1].equals("*");
+        this.everyHour = times.isEveryHour();
     }
 
     static void check(String expression) {
         try {
-            var _ = new CronTimes(expression, ZoneOffset.UTC).next(Instant.EPOCH);
+            var _ = next(expression, ZoneOffset.UTC, Instant.EPOCH);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
                     "HYP-DUR-017 '" + expression + "' is no cron expression: " + e.getMessage()
@@ -39,12 +37,24 @@ final class CronTimes {
         }
     }
 
-    Instant next(Instant after) {
+    static Instant next(String expression, ZoneId zone, Instant after) {
+        if (!expression.regionMatches(true, 0, EVERY, 0, EVERY.length())) {
+            return new CronTimes(expression, zone).next(after);
+        }
+        Duration interval = Durations.parse(expression.substring(EVERY.length()));
+        if (!interval.isPositive() || interval.toNanosPart() != 0) {
+            throw new IllegalArgumentException("an interval needs whole seconds");
+        }
+        return Instant.ofEpochSecond(
+                (Math.floorDiv(after.getEpochSecond(), interval.toSeconds()) + 1) * interval.toSeconds());
+    }
+
+    private Instant next(Instant after) {
         Instant from = after.truncatedTo(ChronoUnit.SECONDS);
         ZoneOffset offset = rules.getOffset(from);
         @Nullable ZoneOffsetTransition change = rules.nextTransition(from);
         while (true) {
-            LocalDateTime local = nextLocal(LocalDateTime.ofInstant(from, offset));
+            LocalDateTime local = times.next(LocalDateTime.ofInstant(from, offset));
             Instant found = local.toInstant(offset);
             if (change != null && !found.isBefore(change.getInstant())) {
                 if (change.isGap() && !everyHour && local.isBefore(change.getDateTimeAfter())) {
@@ -64,11 +74,5 @@ final class CronTimes {
     private boolean isRepeated(LocalDateTime local, ZoneOffset offset) {
         @Nullable ZoneOffsetTransition change = rules.getTransition(local);
         return change != null && offset.equals(change.getOffsetAfter());
-    }
-
-    private LocalDateTime nextLocal(LocalDateTime after) {
-        return times.nextExecution(after.atZone(ZoneOffset.UTC))
-                .orElseThrow(() -> new IllegalArgumentException("it names no day that exists"))
-                .toLocalDateTime();
     }
 }

@@ -17,7 +17,6 @@ import java.util.Optional;
 /// ```
 ///
 /// The outcome of a call is recorded once, but its effects may repeat: after a crash an idempotent function runs
-/// again from the top. Any other function ends as `Lost` then, and never starts twice by itself.
 ///
 /// An idempotent function can divide its work into steps, whose outcomes are stored too:
 ///
@@ -26,8 +25,7 @@ import java.util.Optional;
 /// int right = Durable.current().step("price", ShopCalls.price("book")).join(); // answered from the store
 /// ```
 ///
-/// All methods throw [DurableException] if there is no store, or if it is unavailable. Only [#step], [#sleep] and
-/// [#await] wait for it to return.
+/// All methods throw [DurableException] if there is no store, or if it is unavailable. In an idempotent durable call
 public interface Durable extends Submitter {
     /// Returns the durable calls of a runtime. They use the store of its configuration (`durable.path` or
     /// `durable.url`) or of [#start]. Without one, they go through a worker that has one.
@@ -142,8 +140,62 @@ public interface Durable extends Submitter {
     /// @throws InterruptedException if the current call is stopped; let it escape
     <T> Optional<T> await(String name, Class<T> type, Duration timeout) throws InterruptedException;
 
-    /// The id of the current durable call. It is the same in all runs, and so suits as an idempotency key of other
-    /// systems.
+    /// Waits for the next message of [#send] without taking a slot. Every run gets the same answer.
+    ///
+    /// @param <T> the type of the value
+    /// @param name the name of this wait, used once in a run, such as `"payment " + number`
+    /// @param topic that of the messages
+    /// @param type what the message's JSON is read as
+    /// @param timeout how long to wait at most, from the first run that came here
+    /// @return the oldest message that no other wait has taken, or empty if none came in time
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default <T> Optional<T> receive(String name, String topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        throw new UnsupportedOperationException("receive");
+    }
+
+    /// Waits for the first of several events without taking a slot. Every run gets the same answer. It takes no
+    /// value: [#await], [#receive] or `join` return that at once.
+    ///
+    /// @param name the name of this wait, used once in a run
+    /// @param timeout how long to wait at most, from the first run that came here
+    /// @param events signals, messages and steps
+    /// @return the earliest one, also if it came before the wait; empty if none came in time
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default Optional<Event> awaitFirst(String name, Duration timeout, Event... events) throws InterruptedException {
+        throw new UnsupportedOperationException("awaitFirst");
+    }
+
+    /// Stores a call that runs if the current call fails for good or is cancelled, and never at a restart.
+    /// Compensations run after all steps have stopped, one at a time, the newest first.
+    ///
+    /// Store it before the step that it undoes, which may succeed while its parent is cancelled. So it must do
+    /// nothing if that step has had no effect.
+    ///
+    /// @param name 1 to 256 characters, used once in a run
+    /// @param call what to run, usually with retries; if it fails, it is a dead letter, and the older ones wait
+    /// @throws InterruptedException if the current call is stopped; let it escape
+    default void compensate(String name, Call<?> call) throws InterruptedException {
+        throw new UnsupportedOperationException("compensate");
+    }
+
+    /// Lets `cancel` return false for the current call from now on, because what follows cannot be undone.
+    ///
+    /// @throws InterruptedException if it is cancelled already; let it escape
+    default void refuseCancel() throws InterruptedException {
+        throw new UnsupportedOperationException("refuseCancel");
+    }
+
+    /// A key by which other systems can recognize a repeated request of the current call or step. It is the same in
+    /// all runs and attempts. No other call has it, even with the same id or in a store that was restored.
+    ///
+    /// @return a UUID
+    default String idempotencyKey() {
+        throw new UnsupportedOperationException("idempotencyKey");
+    }
+
+    /// The id of the current durable call. That of a step is unique only within its store, so give other systems
+    /// the [#idempotencyKey].
     ///
     /// @return the id
     String id();

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Lists, explains and controls durable calls. Thread safe. All methods throw [DurableException] if the store is
-/// unavailable or the policy forbids the request, and those that change a call if its id is unknown.
 public interface DurableOperator {
     /// Stands for all functions in [#pause] and [#resume].
     String ALL_FUNCTIONS = "*";
@@ -63,6 +62,29 @@ public interface DurableOperator {
     /// @param over whether the call need not wait for it any more
     record Wait(String name, boolean signal, Optional<Instant> until, boolean received, boolean over) {}
 
+    /// What a parent has done.
+    ///
+    /// @param activities in the order of their beginnings; at most 1,000 steps, waits and compensations each
+    /// @param now the database's time
+    record Timeline(List<Activity> activities, Instant now) {}
+
+    /// A step, a wait or a compensation.
+    ///
+    /// @param kind `step`, `sleep`, `signal`, `first` or `compensation`
+    /// @param name the name that its parent gave it
+    /// @param state a [CallState] in lower case; for a wait also `received` or `over`; for a compensation that is
+    ///     no call, `registered` or `unneeded`
+    /// @param began empty if it has not begun, or that is unknown
+    /// @param ended empty if it has not ended, or that is unknown
+    /// @param id that of its call
+    record Activity(
+            String kind,
+            String name,
+            String state,
+            Optional<Instant> began,
+            Optional<Instant> ended,
+            Optional<String> id) {}
+
     /// The numbers of the whole store.
     ///
     /// @param calls how many calls are in each state, with all states. Steps count until they have ended
@@ -100,6 +122,14 @@ public interface DurableOperator {
     /// @return empty if the id is unknown
     Optional<Details> describe(String id);
 
+    /// Lists the steps, waits and compensations of a call with their times.
+    ///
+    /// @param id the call
+    /// @return them
+    default Timeline timeline(String id) {
+        throw new UnsupportedOperationException("timeline");
+    }
+
     /// Counts the calls. In a large store the answer may be some seconds old.
     ///
     /// @return the numbers
@@ -107,19 +137,56 @@ public interface DurableOperator {
 
     /// Runs a failed or cancelled call again, from its first attempt, also if its function is not idempotent.
     ///
-    /// Finished steps keep their outcomes, except the one whose exception the call has let escape. Steps that were
-    /// cancelled with the call run again if that is safe.
+    /// Finished steps keep their outcomes, except the one whose exception the call has let escape, and those
+    /// that failed beside it. Steps that were cancelled with the call run again if that is safe. A call that is
+    /// blocked is tried at once.
     ///
     /// @param id the call, or a step of a call that has failed
-    /// @throws DurableException if the call has not failed
+    /// @throws DurableException if the call has not failed, has compensations, or has acted on the failure
     void retry(String id);
+
+    /// Like [#retry], although work may have been undone. Finished steps and compensations do not run again.
+    ///
+    /// @param id the call
+    default void forceRetry(String id) {
+        throw new UnsupportedOperationException("forceRetry");
+    }
 
     /// Cancels a call and its steps. One that has not started ends at once. A running one is asked to stop, and may
     /// still succeed. A dead letter becomes cancelled, and releases its key.
     ///
     /// @param id the call
-    /// @return false if it had already succeeded or been cancelled
+    /// @return false if it had already succeeded or been cancelled, or has called [Durable#refuseCancel]
     boolean cancel(String id);
+
+    /// Like [#cancel], also after [Durable#refuseCancel]. A parent that is not in memory ends without running
+    /// again.
+    ///
+    /// @param id the call
+    /// @return false if it had already succeeded or been cancelled
+    default boolean forceCancel(String id) {
+        throw new UnsupportedOperationException("forceCancel");
+    }
+
+    /// Moves a call: see [Submitter#reschedule].
+    ///
+    /// @param id the call
+    /// @param time when it may start
+    /// @return false if it has started, or failed
+    default boolean reschedule(String id, Instant time) {
+        throw new UnsupportedOperationException("reschedule");
+    }
+
+    /// Sends a message whose value is JSON: see [Submitter#send].
+    ///
+    /// @param id the call
+    /// @param topic what the call receives
+    /// @param key tells it from the other messages of the topic
+    /// @param json one value other than `null`
+    /// @return whether this is the value of its key
+    default boolean send(String id, String topic, String key, String json) {
+        throw new UnsupportedOperationException("send");
+    }
 
     /// Deletes a call that has ended, with its steps. Its id is free afterwards.
     ///

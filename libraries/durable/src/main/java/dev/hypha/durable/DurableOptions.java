@@ -18,7 +18,7 @@ public final class DurableOptions {
     private final @Nullable DataSource dataSource;
     private final @Nullable Transactions transactions;
 
-    /// The transactions of a framework, which `submit` and `signal` join without [Durable#in].
+    /// The transactions of a framework, which requests join without [Durable#in].
     public interface Transactions {
         /// Returns the connection of the current thread's transaction. Hypha neither commits nor closes it.
         ///
@@ -83,6 +83,24 @@ public final class DurableOptions {
             throw new IllegalArgumentException("concurrency must not be negative, was " + calls);
         }
         return with("durable.concurrency", calls);
+    }
+
+    /// The same options with `durable.fit-to-pool`, for functions that use the connections of a HikariCP pool.
+    ///
+    /// @return the new options
+    public DurableOptions fitToPool() {
+        return with("durable.fit-to-pool", true);
+    }
+
+    /// The same options with other `durable.waiting-bytes`.
+    ///
+    /// @param bytes the heap that waiting parents may take; with 0 each leaves memory at each wait
+    /// @return the new options
+    public DurableOptions waitingBytes(long bytes) {
+        if (bytes < 0) {
+            throw new IllegalArgumentException("the bytes of waiting parents must not be negative, was " + bytes);
+        }
+        return with("durable.waiting-bytes", bytes);
     }
 
     /// The same options with another `durable.lease`.

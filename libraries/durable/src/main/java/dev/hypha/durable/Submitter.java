@@ -39,4 +39,38 @@ public interface Submitter {
     ///     over, or the call has succeeded or was cancelled
     /// @throws DurableException if there is no such call, or the store is unavailable
     boolean signal(String id, String name, Object value);
+
+    /// Adds a message for a call's [Durable#receive]. Unlike signals, messages of one topic repeat, and keep their
+    /// order.
+    ///
+    /// @param id the call
+    /// @param topic such as `payment`
+    /// @param key tells it from the other messages of the topic, such as a payment's number; it makes sending again
+    /// safe
+    /// @param value stored as JSON of at most 1 MB
+    /// @return false if the key has another value, or the call has succeeded or was cancelled
+    /// @throws DurableException if there is no such call, or the store is unavailable
+    default boolean send(String id, String topic, String key, Object value) {
+        throw new UnsupportedOperationException("send");
+    }
+
+    /// Gives a call that has never started another time, also if it was cancelled.
+    ///
+    /// @param id the call
+    /// @param start the time, without a limit. The call keeps its `notAfter`, unless this has one or it was
+    ///     cancelled
+    /// @return false if it has started, or failed
+    /// @throws DurableException if there is no such call, or the store is unavailable
+    default boolean reschedule(String id, Start start) {
+        throw new UnsupportedOperationException("reschedule");
+    }
+
+    /// Cancels a call: see [DurableOperator#cancel].
+    ///
+    /// @param id the call
+    /// @return false if it had already succeeded or been cancelled, or refuses it
+    /// @throws DurableException if there is no such call, or the store is unavailable
+    default boolean cancel(String id) {
+        throw new UnsupportedOperationException("cancel");
+    }
 }

@@ -9,6 +9,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CronTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
@@ -56,10 +58,33 @@ class CronTest {
 
     @Test
     void whatIsNoExpressionIsRefused() {
-        for (String expression : List.of("", "* * * *", "0 0 0 * * *", "61 * * * *", "0 0 30 2 *")) {
+        for (String expression : List.of(
+                "",
+                "* * * *",
+                "0 0 0 * * * *",
+                "@every 0s",
+                "@reboot",
+                "0 9 * * FRI-MON/0",
+                "61 * * * *",
+                "0 0 30 2 *")) {
             String message = assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
                     .getMessage();
             assertTrue(message.startsWith("HYP-DUR-017 '" + expression + "'"), message);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0 9 * * SUN-THU, 01-03T09:00, 01-04T09:00",
+        "0 */24 * * *, 01-02T00:00, 01-03T00:00",
+        "@Daily, 01-02T00:00, 01-03T00:00",
+        "0 0 L * *, 01-31T00:00, 02-28T00:00",
+        "0 9 2 * sun-mon, 01-02T09:00, 01-03T09:00",
+        "0 0 9 1-7 * SUN, 01-03T09:00, 02-07T09:00",
+        "*/20 * * * * *, 01-01T01:00:20, 01-01T01:00:40",
+        "@every 90m, 01-01T02:30, 01-01T04:00"
+    })
+    void formsOfUnixAndSpringAreRead(String expression, String first, String second) {
+        assertEquals(List.of(first + "+01:00", second + "+01:00"), next(expression, "2027-01-01T00:00:00Z", 2));
     }
 }

@@ -21,10 +21,10 @@ import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.Claims;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Reports;
 import dev.hypha.durable.internal.store.RunId;
-import dev.hypha.durable.internal.store.Submissions;
 import dev.hypha.durable.internal.store.Waits;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -100,7 +100,7 @@ abstract class DurableStoreContract {
     }
 
     List<Claim> claim(int most) {
-        return store.claims().claim(new Claims.Claimant(lease, "node", "f", true), KIND.queue(), most);
+        return store.claims().claim(new Claims.Claimant(lease, "node", "f", true), KIND.queue(), 0, most);
     }
 
     private List<Claim> admitAndClaim() {
@@ -113,7 +113,7 @@ abstract class DurableStoreContract {
     }
 
     private boolean report(Report report) {
-        return store.reports().record(List.of(report)).contains(report.run());
+        return store.reports().record(List.of(report)).accepted().contains(report.run());
     }
 
     private boolean succeed(Claim claim) {
@@ -221,14 +221,16 @@ abstract class DurableStoreContract {
         assertFalse(succeed(old));
         assertFalse(report(new Report.HandedBack(old.run(), true)));
         assertEquals(Optional.empty(), store.submissions().step(old.run(), call("step", Start.NOW)));
-        assertEquals(Optional.empty(), store.waits().check(new Waits.Key(old.run(), false, "nap"), 1));
+        assertEquals(
+                Optional.empty(), store.waits().check(new Waits.Key(old.run(), Waits.Kind.SLEEP, "nap"), 1, List.of()));
         store.reports().note(List.of(new Reports.Note(old.run(), Optional.of("sleeps"), Optional.empty())));
         assertEquals(CallState.RUNNING, row("a").state());
         assertEquals(
                 Set.of(current.run()),
                 store.reports()
                         .record(List.of(
-                                new Report.Succeeded(old.run(), BYTES), new Report.Succeeded(current.run(), BYTES))));
+                                new Report.Succeeded(old.run(), BYTES), new Report.Succeeded(current.run(), BYTES)))
+                        .accepted());
     }
 
     @Test
@@ -277,8 +279,8 @@ abstract class DurableStoreContract {
         submit("a");
         Claims.Claimant unsafe = new Claims.Claimant(lease, "node", "f", false);
         assertTrue(report(new Report.HandedBack(
-                store.claims().claim(unsafe, KIND.queue(), 1).getFirst().run(), false)));
-        assertEquals(1, store.claims().claim(unsafe, KIND.queue(), 1).size());
+                store.claims().claim(unsafe, KIND.queue(), 0, 1).getFirst().run(), false)));
+        assertEquals(1, store.claims().claim(unsafe, KIND.queue(), 0, 1).size());
         crash();
         assertEquals(
                 new Failure.Lost(new NodeId("node")),
@@ -291,10 +293,12 @@ abstract class DurableStoreContract {
         try (Connection connection = database.source().getConnection()) {
             connection.setAutoCommit(false);
             for (int i = 0; i < 4; i++) {
-                assertTrue(Submissions.submit(connection, call("known", Start.NOW), store.id())
+                assertTrue(DurableStore.joining(connection, store.id())
+                        .submissions()
+                        .submit(call("known", Start.NOW))
                         .earlier()
                         .isPresent());
-                Submissions.submit(connection, call("t" + i, Start.NOW), store.id());
+                DurableStore.joining(connection, store.id()).submissions().submit(call("t" + i, Start.NOW));
                 assertEquals(Optional.empty(), store.queries().row("t" + i));
                 if (i % 2 == 0) {
                     connection.commit();
@@ -303,8 +307,9 @@ abstract class DurableStoreContract {
                 }
             }
             connection.setAutoCommit(true);
-            Submissions.submit(connection, call("auto", Start.NOW), store.id());
-            assertTrue(Waits.signal(connection, Waits.receiver(connection, store.id(), "auto"), "go", "1"));
+            DurableStore.joining(connection, store.id()).submissions().submit(call("auto", Start.NOW));
+            Inbox joined = DurableStore.joining(connection, store.id()).inbox();
+            assertTrue(joined.signal(joined.receiver("auto"), "go", "1"));
         }
         assertEquals(List.of("known", "t0", "t2", "auto"), ids(claim(9)));
         assertEquals(1, store.claims().look(lease).notices().size());
@@ -345,7 +350,7 @@ abstract class DurableStoreContract {
         assertEquals(List.of(), admitAndClaim());
         assertEquals("first", store.queries().holder("l/k").orElseThrow().id());
 
-        store.orders().retry(seq, "first");
+        store.retries().retry(seq, "first", false);
         List<Claim> retried = admitAndClaim();
         assertEquals(List.of("first"), ids(retried));
         report(new Report.Failed(retried.getFirst().run(), BROKEN, OptionalLong.empty()));
@@ -358,19 +363,21 @@ abstract class DurableStoreContract {
         submit("a");
         RunId run = claim(1).getFirst().run();
         Waits waits = store.waits();
-        Waits.Key answered = new Waits.Key(run, true, "answered");
-        Waits.Key silent = new Waits.Key(run, true, "silent");
+        Waits.Key answered = new Waits.Key(run, Waits.Kind.SIGNAL, "answered");
+        Waits.Key silent = new Waits.Key(run, Waits.Kind.SIGNAL, "silent");
         long day = ofDays(1).toMillis();
-        Waits.Wait open = waits.check(answered, day).orElseThrow();
-        assertEquals(open, waits.check(answered, 2 * day).orElseThrow());
-        assertFalse(waits.check(silent, day).orElseThrow().over());
-        assertTrue(waits.signal(waits.receiver("a"), "answered", "1"));
-        assertFalse(waits.signal(waits.receiver("a"), "answered", "2"));
+        Waits.Wait open = waits.check(answered, day, List.of()).orElseThrow();
+        assertEquals(open, waits.check(answered, 2 * day, List.of()).orElseThrow());
+        assertFalse(waits.check(silent, day, List.of()).orElseThrow().over());
+        assertTrue(store.inbox().signal(store.inbox().receiver("a"), "answered", "1"));
+        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "answered", "2"));
 
         store.advanceClock(ofDays(1));
-        assertFalse(waits.signal(waits.receiver("a"), "silent", "1"));
-        assertTrue(waits.check(silent, day).orElseThrow().over());
-        assertEquals(Optional.of("1"), waits.check(answered, day).orElseThrow().value());
+        assertFalse(store.inbox().signal(store.inbox().receiver("a"), "silent", "1"));
+        assertTrue(waits.check(silent, day, List.of()).orElseThrow().over());
+        assertEquals(
+                Optional.of("1"),
+                waits.check(answered, day, List.of()).orElseThrow().value());
         assertEquals(2, store.queries().waits(run.seq()).size());
     }
 
@@ -383,7 +390,7 @@ abstract class DurableStoreContract {
         store.submissions().step(running, call("nested", Start.NOW));
         submit("expires", Start.after(ofDays(1)).notAfter(ofDays(1)));
 
-        assertTrue(store.orders().cancel(seq));
+        assertTrue(store.orders().cancel(seq, false));
         assertEquals(Optional.empty(), store.submissions().step(parent, call("refused", Start.NOW)));
         assertEquals(CallState.CANCELLED, row("nested").state());
         assertEquals(2, store.claims().takeNotices(store.claims().look(lease).notices()).length);

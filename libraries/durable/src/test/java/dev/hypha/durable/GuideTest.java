@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.RetryPolicy;
 import dev.hypha.annotations.DistributedFunction;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/durable.md` are those that run here.
+/// The examples of `docs/durable.md` and `docs/workflows.md` are those that run here.
 @Timeout(180)
 class GuideTest {
     record Order(int id, String tenant) {}
@@ -53,6 +55,35 @@ class GuideTest {
                 : durable.step("pay", BillingCalls.payBack(bill)).join();
     }
 
+    static boolean isPaid(Durable durable, int cents) throws InterruptedException {
+        Event payment = Event.message("payment"); // from durable.send(id, "payment", transferNumber, 2_500)
+        for (int i = 0, paid = 0; paid < cents; i++) {
+            Optional<Event> first = durable.awaitFirst("next " + i, ofDays(30), payment, Event.signal("withdrawn"));
+            if (!first.equals(Optional.of(payment))) {
+                return false;
+            }
+            paid += durable.receive("payment " + i, "payment", Integer.class, Duration.ZERO)
+                    .orElseThrow();
+        }
+        return true;
+    }
+
+    static void sell(Durable durable, Call<Void> charge, Call<Void> refund, Call<Void> ship)
+            throws InterruptedException {
+        durable.compensate("refund", refund.retrying(RetryPolicy.during(ofDays(3))));
+        durable.step("charge", charge).join();
+        durable.await("packed", Boolean.class, ofDays(14)).orElseThrow();
+        durable.refuseCancel();
+        durable.step("ship", ship).join();
+    }
+
+    @DistributedFunction(idempotent = true)
+    static boolean purchase(Order order) throws InterruptedException {
+        Call<Void> any = MailCalls.remind(order);
+        sell(Durable.current(), any, any, any);
+        return isPaid(Durable.current(), 5_000);
+    }
+
     @Test
     void theExamplesRun() throws Exception {
         Path file = folder.resolve("shop.db");
@@ -66,6 +97,16 @@ class GuideTest {
             // later, from any process
             Bill later = durable.find("bill/17", Bill.class).orElseThrow().join();
             assertEquals(now, later);
+            durable.submit(
+                    "bill/18",
+                    BillingCalls.bill(order)
+                            .within(ofSeconds(30))
+                            .retrying(RetryPolicy.during(ofDays(3)).evenAfterTimeout()));
+
+            Submitted<Boolean> purchase = durable.submit("purchase", GuideTestCalls.purchase(order));
+            durable.signal("purchase", "packed", true);
+            List.of("1", "2").forEach(transfer -> durable.send("purchase", "payment", transfer, 2_500));
+            assertTrue(purchase.join());
 
             try (Connection connection = TestDatabase.sqlite(file).source().getConnection()) {
                 connection.setAutoCommit(false);
@@ -110,7 +151,8 @@ class GuideTest {
         String source = Files.readString(Path.of("src/test/java/dev/hypha/durable/GuideTest.java"))
                 .replaceAll("\\s", "");
         List<String> examples = Pattern.compile("(?s)```java\n(.*?)```")
-                .matcher(Files.readString(Checkout.file("docs/durable.md")))
+                .matcher(Files.readString(Checkout.file("docs/durable.md"))
+                        + Files.readString(Checkout.file("docs/workflows.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -37,4 +37,28 @@ class OnPostgresTest {
             return TestDatabase.postgres();
         }
     }
+
+    @Nested
+    class Replay extends ReplayTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class Undo extends UndoTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class LongWaits extends LongWaitsTest {
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
 }

@@ -28,10 +28,6 @@ import org.junit.jupiter.api.Timeout;
 class ParentsTest extends WithWorkers {
     record Approval(String by, Instant at) {}
 
-    private static String step(String name) throws InterruptedException {
-        return Durable.current().step(name, once(name)).join();
-    }
-
     @Test
     void stepsMatchByNameAfterTheCodeHasChanged() throws Exception {
         start();
@@ -150,7 +146,8 @@ class ParentsTest extends WithWorkers {
 
         start();
         for (int crashes = 0; crashes < 3; crashes++) {
-            awaitStarts("sleeper", 20 + crashes * 10);
+            passTurn();
+            assertEquals(10, scripts.starts("sleeper"));
             Await.until(() -> durable.operator().counts().calls().get(CallState.WAITING) == 10);
             crashAndRestart();
         }

@@ -4,7 +4,6 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hypha.durable.internal.store.DurableStore;
-import dev.hypha.durable.internal.store.Submissions;
 import java.sql.Connection;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,7 @@ class PostgresStoreTest extends DurableStoreContract {
     void aTransactionThatCommitsLateIsNotPassedOver() throws Exception {
         try (Connection connection = database.source().getConnection()) {
             connection.setAutoCommit(false);
-            Submissions.submit(connection, call("late", Start.NOW), store.id());
+            DurableStore.joining(connection, store.id()).submissions().submit(call("late", Start.NOW));
             submit("early");
             assertEquals(List.of("early"), ids(claim(9)));
             connection.commit();

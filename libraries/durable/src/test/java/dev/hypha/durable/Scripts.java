@@ -2,9 +2,11 @@ package dev.hypha.durable;
 
 import dev.hypha.Shared;
 import dev.hypha.annotations.DistributedFunction;
+import java.time.Month;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,4 +55,16 @@ public final class Scripts {
     public byte[] fill(int bytes) {
         return new byte[bytes];
     }
+
+    @DistributedFunction(name = "test.once")
+    public String once(String name, int added) throws Exception {
+        return run(name);
+    }
+
+    @DistributedFunction(name = "test.stock")
+    static Stock stock(Stock given) {
+        return given;
+    }
+
+    record Stock(Set<String> depots, Set<Month> months, Map<Month, byte[]> codes) {}
 }

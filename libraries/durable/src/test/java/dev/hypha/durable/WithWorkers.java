@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +46,7 @@ abstract class WithWorkers {
     TestDatabase database;
     LocalRuntime runtime;
     Durable durable;
+    long waitingBytes = Long.MAX_VALUE;
 
     TestDatabase newDatabase() throws Exception {
         return TestDatabase.sqlite(folder.resolve("calls.db"));
@@ -78,7 +80,9 @@ abstract class WithWorkers {
         more.accept(builder);
         runtime = builder.start();
         started.add(runtime);
-        durable = Durable.start(runtime, options().concurrency(concurrency).lease(ofHours(1)));
+        durable = Durable.start(
+                runtime,
+                options().waitingBytes(waitingBytes).concurrency(concurrency).lease(ofHours(1)));
     }
 
     DurableOptions options() {
@@ -98,6 +102,30 @@ abstract class WithWorkers {
         kill(runtime);
         database.sql("DELETE FROM $leases");
         start();
+    }
+
+    /// Drains the nodes, and starts a new one.
+    void deploy() {
+        runtime.close();
+        start();
+    }
+
+    /// Submits a parent whose id is also the name of its script.
+    Submitted<String> submitParent(String id, Callable<String> body) {
+        scripts.define(id, body);
+        return durable.submit(id, ScriptsCalls.repeatable(id));
+    }
+
+    static String step(String name) throws InterruptedException {
+        return Durable.current().step(name, ScriptsCalls.once(name)).join();
+    }
+
+    static String signal(String name) throws InterruptedException {
+        return Durable.current().await(name, String.class, FOR_EVER).orElseThrow();
+    }
+
+    void awaitParked(int count) {
+        Await.until(() -> database.count("$queue WHERE state = 'ready' AND waiting IS NOT NULL") == count);
     }
 
     /// Writes the store as a script, as a crash leaves it.

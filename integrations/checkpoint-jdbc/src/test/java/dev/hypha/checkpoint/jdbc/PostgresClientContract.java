@@ -1,7 +1,6 @@
 package dev.hypha.checkpoint.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
@@ -11,7 +10,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Timeout(120)
 public abstract class PostgresClientContract {
-    private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
+
     private static final AtomicInteger USERS = new AtomicInteger();
 
     protected final Postgres server = Postgres.shared();
@@ -156,30 +154,7 @@ public abstract class PostgresClientContract {
         assertStored(2);
     }
 
-    /// Starts a PgBouncer that resets the session after each transaction.
     protected final ChildJvm startPooler(int port) throws IOException {
-        assumeTrue(Files.isExecutable(PGBOUNCER), "needs PgBouncer");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path users = Files.writeString(folder.resolve("users"), "\"" + user + "\" \"sesame\"\n");
-        String account = System.getProperty("user.name").equals("root") ? "user = nobody" : "";
-        Path settings =
-                Files.writeString(folder.resolve("pgbouncer.ini"), """
-                [databases]
-                postgres = host=127.0.0.1 port=%d
-                [pgbouncer]
-                listen_addr = 127.0.0.1
-                listen_port = %d
-                unix_socket_dir =
-                auth_type = scram-sha-256
-                auth_file = %s
-                pool_mode = transaction
-                server_reset_query_always = 1
-                ignore_startup_parameters = extra_float_digits
-                %s
-                """.formatted(server.port(), port, users, account));
-        ChildJvm pooler =
-                ChildJvm.start(new ProcessBuilder(PGBOUNCER.toString(), settings.toString()).redirectErrorStream(true));
-        pooler.await("process up");
-        return pooler;
+        return PgBouncer.start(folder, port, user);
     }
 }

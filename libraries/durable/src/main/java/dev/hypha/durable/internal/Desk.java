@@ -2,6 +2,7 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.durable.Cron;
+import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
@@ -9,25 +10,40 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Inbox;
 import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.durable.internal.store.Submissions;
-import dev.hypha.durable.internal.store.Waits;
+import dev.hypha.durable.internal.store.Transaction;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.UnitNames;
+import dev.hypha.spi.internal.NodeLog;
+import java.util.Optional;
+import org.slf4j.Logger;
 
 /// Carries out requests on a node that has the store. It checks all input, which may come from a client, asks the
 /// policy, and wakes the workers.
-record Desk(DurableService service, DurableStore store, Rights rights) {
+record Desk(DurableService service, Transaction transaction, Rights rights) {
+    private static final Logger LOG = NodeLog.of(Desk.class);
+
+    DurableStore store() {
+        return transaction.store();
+    }
+
+    private void wakeAll() {
+        transaction.afterCommit().accept(service::wakeAll);
+    }
+
     Submissions.Stored submit(NewCall call) {
         var _ = Names.newId(call.id());
         var _ = new NodeId(call.origin().node());
         call.lane().ifPresent(lane -> Names.lane(Names.limitOf(lane), Names.keyOf(lane)));
         check(call.call());
-        Submissions.Stored stored = store.submissions().submit(call.onBehalfOf(rights.uris()));
+        Submissions.Stored stored = store().submissions().submit(call.onBehalfOf(rights.uris()));
         // Also for a known id, which it is after a lost answer.
-        service.wakeFor(call);
+        transaction.afterCommit().accept(() -> service.wakeFor(call));
         stored.earlier()
                 .ifPresent(it -> rights.require(Permission.CALL, it.kind().function()));
         return stored;
@@ -48,20 +64,20 @@ record Desk(DurableService service, DurableStore store, Rights rights) {
     }
 
     Submissions.Stored find(String id) {
-        Submissions.Stored stored = store.submissions().find(storable(id)).orElseThrow(() -> Errors.unknown(id));
+        Submissions.Stored stored = store().submissions().find(storable(id)).orElseThrow(() -> Errors.unknown(id));
         stored.earlier()
                 .ifPresent(it -> rights.require(Permission.CALL, it.kind().function()));
         return stored;
     }
 
     Queries.Ending ending(long seq, String id) {
-        Queries.Ending ending = store.queries().ending(seq, storable(id)).orElseThrow(() -> Errors.unknown(id));
+        Queries.Ending ending = store().queries().ending(seq, storable(id)).orElseThrow(() -> Errors.unknown(id));
         rights.require(Permission.CALL, ending.function());
         return ending;
     }
 
     CallRow row(String id) {
-        return store.queries().row(storable(id)).orElseThrow(() -> Errors.unknown(id));
+        return store().queries().row(storable(id)).orElseThrow(() -> Errors.unknown(id));
     }
 
     static String storable(String id) {
@@ -77,63 +93,84 @@ record Desk(DurableService service, DurableStore store, Rights rights) {
         return row;
     }
 
-    boolean cancel(String id) {
+    boolean cancel(String id, boolean force) {
         long seq = controlled(id).seq();
-        boolean cancelled = store.orders().cancel(seq);
-        service.wakeAll();
-        service.watches().ended(seq);
+        boolean cancelled = store().orders().cancel(seq, force);
+        wakeAll();
+        transaction.afterCommit().accept(() -> service.watches().ended(seq));
         return cancelled;
     }
 
-    void retry(String id) {
+    boolean reschedule(String id, Timing timing) {
         CallRow row = controlled(id);
         rights.require(Permission.CALL, row.kind().function());
-        store.orders().retry(row.seq(), id);
-        service.wakeAll();
+        boolean moved = store().orders().reschedule(row.seq(), id, timing);
+        wakeAll();
+        return moved;
+    }
+
+    void retry(String id, boolean force) {
+        CallRow row = controlled(id);
+        rights.require(Permission.CALL, row.kind().function());
+        store().retries().retry(row.seq(), id, force);
+        wakeAll();
     }
 
     void delete(String id) {
-        store.orders().delete(controlled(id).seq(), id);
-        service.wakeAll();
+        store().orders().delete(controlled(id).seq(), id);
+        wakeAll();
     }
 
-    boolean signal(String id, String name, String json) {
+    /// @param key that of a message
+    boolean signal(String id, String name, Optional<String> key, String json) {
         String value = Signals.checked(json, Names.text("the name of a signal", name));
-        Waits.Receiver receiver = store.waits().receiver(storable(id));
+        Inbox.Receiver receiver = store().inbox().receiver(storable(id));
         rights.require(Permission.CALL, receiver.function());
-        boolean counts = store.waits().signal(receiver, name, value);
-        service.wakeAll();
+        boolean counts = key.isPresent()
+                ? store().inbox().send(receiver, name, Names.text("the key of a message", key.get()), value)
+                : store().inbox().signal(receiver, name, value);
+        wakeAll();
         return counts;
     }
 
     boolean pause(String function, boolean paused) {
         rights.require(Permission.ADMINISTER);
         var _ = Names.text("the name of a function", function);
+        if (paused
+                && !function.equals(DurableOperator.ALL_FUNCTIONS)
+                && service.host().runnable().stream()
+                        .noneMatch(each -> each.name().equals(function))
+                && !store().queries().hasRecentCallOf(function)) {
+            LOG.warn(
+                    "HYP-DUR-024 '{}' is paused, but neither node {} nor a recent call has such a function; give its whole name, as 'hypha durable ls' shows it",
+                    function,
+                    service.nodeId());
+        }
         boolean changed =
-                paused ? store.orders().pause(function) : store.orders().resume(function);
-        service.wakeAll();
+                paused ? store().orders().pause(function) : store().orders().resume(function);
+        wakeAll();
         return changed;
     }
 
     void limit(String name, Limit limit) {
         rights.require(Permission.ADMINISTER);
-        store.limits().define(Names.word("the name of a limit", name), limit);
-        service.wakeAll();
+        store().limits().define(Names.word("the name of a limit", name), limit);
+        wakeAll();
     }
 
     void schedule(String name, Cron cron, EncodedCall call) {
         check(call);
         requireSchedule(name);
-        store.schedules().define(name, cron, call, rights.uris());
+        store().schedules().define(name, cron, call, rights.uris());
     }
 
     boolean unschedule(String name) {
         requireSchedule(name);
-        return store.schedules().remove(name);
+        return store().schedules().remove(name);
     }
 
     private void requireSchedule(String name) {
-        store.schedules()
+        store().schedules()
                 .owner(Names.word("the name of a schedule", name))
                 .ifPresent(owner -> rights.requireControl(owner.function(), owner.callers()));
     }

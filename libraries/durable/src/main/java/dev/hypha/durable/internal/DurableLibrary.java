@@ -30,6 +30,16 @@ public final class DurableLibrary implements Library {
             "durable.password-variable", Kind.TEXT, "", "The environment variable that contains the password.");
     static final DeclaredKey CONCURRENCY = new DeclaredKey(
             "durable.concurrency", Kind.NUMBER, "50", "How many durable calls a worker runs at once; 0 for none.");
+    static final DeclaredKey FIT_TO_POOL = new DeclaredKey(
+            "durable.fit-to-pool",
+            Kind.FLAG,
+            "false",
+            "Whether a worker runs at most half as many durable calls as the application's pool has connections.");
+    static final DeclaredKey WAITING_BYTES = new DeclaredKey(
+            "durable.waiting-bytes",
+            Kind.NUMBER,
+            "",
+            "The heap that waiting parents may take; by default a quarter of it.");
     static final DeclaredKey LEASE = new DeclaredKey(
             "durable.lease",
             Kind.DURATION,
@@ -51,7 +61,17 @@ public final class DurableLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(PATH, URL, USERNAME, PASSWORD_FILE, PASSWORD_VARIABLE, CONCURRENCY, LEASE, RETENTION);
+        return List.of(
+                PATH,
+                URL,
+                USERNAME,
+                PASSWORD_FILE,
+                PASSWORD_VARIABLE,
+                CONCURRENCY,
+                FIT_TO_POOL,
+                WAITING_BYTES,
+                LEASE,
+                RETENTION);
     }
 
     @Override
@@ -61,6 +81,9 @@ public final class DurableLibrary implements Library {
         long concurrency = Long.parseLong(values.get(CONCURRENCY.text()));
         if (concurrency < 0 || concurrency > Integer.MAX_VALUE) {
             section.refuseValue(CONCURRENCY, "from 0 to " + Integer.MAX_VALUE);
+        }
+        if (Long.parseLong(values.getOrDefault(WAITING_BYTES.text(), "0")) < 0) {
+            section.refuseValue(WAITING_BYTES, "at least 0");
         }
         Duration lease = Duration.parse(values.get(LEASE.text()));
         if (lease.compareTo(Duration.ofSeconds(1)) < 0 || lease.compareTo(Duration.ofDays(1)) > 0) {
@@ -93,6 +116,7 @@ public final class DurableLibrary implements Library {
     public List<DeclaredMetric> metrics() {
         return List.of(
                 gauge("hypha.durable.oldest.due", "s", "How long the oldest durable call has been ready for a worker."),
+                gauge("hypha.durable.oldest.held", "s", "How long the oldest durable call has waited for its limit."),
                 gauge("hypha.durable.dead.letters", "{call}", "Durable calls of the store that have failed for good."),
                 gauge("hypha.durable.store.up", "{store}", "1 if the worker could renew its lease, else 0."),
                 gauge("hypha.durable.running", "{call}", "Durable calls that take a slot of this worker."),

@@ -8,12 +8,17 @@ import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.durable.Durable;
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.store.Database;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.SpareConnection;
+import dev.hypha.durable.internal.store.Transaction;
+import dev.hypha.durable.internal.worker.Parent;
+import dev.hypha.durable.internal.worker.RestartCheck;
 import dev.hypha.durable.internal.worker.Run;
 import dev.hypha.durable.internal.worker.Worker;
 import dev.hypha.durable.internal.worker.WorkerContext;
@@ -28,11 +33,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// The durable calls of one node. Every node has the API; one with a store answers requests itself, and a worker with
 /// a store also runs calls.
 public final class DurableService implements NodeService, WorkerContext.Cluster {
+    /// What HikariCP takes when it starts.
+    private static final int UNSET_POOL_SIZE = 10;
+
     private final NodeBridge node;
     private final NodeInfo self;
     private final StoreAgreement agreement;
@@ -46,6 +55,7 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     private volatile Optional<DurableOptions.Transactions> transactions = Optional.empty();
     private volatile Optional<Worker> worker = Optional.empty();
     private volatile @Nullable String workersStoreId;
+    private volatile Optional<RestartCheck> restartCheck = Optional.empty();
     private volatile boolean stopped;
 
     /// Listed in `META-INF/services`.
@@ -103,12 +113,26 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         Map<String, String> joined = new HashMap<>(settings);
         joined.putAll(options.settings());
         settings = joined;
+        options.dataSource()
+                .filter(_ -> Boolean.parseBoolean(setting(DurableLibrary.FIT_TO_POOL)))
+                .ifPresent(this::fitToPool);
         transactions = options.transactions();
         store = options.dataSource()
                 .<Supplier<Database>>map(source -> () -> Database.of(source))
                 .or(() -> ConfiguredStore.named(options.settings(), true))
                 .map(this::storeIn);
         beginWork();
+    }
+
+    private void fitToPool(DataSource source) {
+        int size = SpareConnection.poolOf(source)
+                .orElseThrow(() -> ConfiguredStore.wrong(
+                        "durable.fit-to-pool needs a pool of HikariCP; set durable.concurrency instead"))
+                .getMaximumPoolSize();
+        int half = Math.max(1, (size < 1 ? UNSET_POOL_SIZE : size) / 2);
+        settings.put(
+                DurableLibrary.CONCURRENCY.text(),
+                String.valueOf(Math.min(half, Integer.parseInt(setting(DurableLibrary.CONCURRENCY)))));
     }
 
     /// A local runtime tells only its first node.
@@ -129,6 +153,9 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                 store.get()::get,
                 this,
                 concurrency,
+                Optional.ofNullable(settings.get(DurableLibrary.WAITING_BYTES.text()))
+                        .map(Long::valueOf)
+                        .orElse(Runtime.getRuntime().maxMemory() / 4),
                 Durations.parse(setting(DurableLibrary.LEASE)),
                 Durations.parse(setting(DurableLibrary.RETENTION))));
         worker = Optional.of(started);
@@ -146,18 +173,22 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
     // ---- requests
 
     /// A client asks a worker whenever it acts for others, because only workers know the policy.
+    boolean answersItself(List<Identity> askers) {
+        return store.isPresent() && (self.runsCalls() || askers.isEmpty());
+    }
+
     <T> T ask(Request<T> request, Class<T> type, List<Identity> askers) {
-        if (store.isEmpty() || (!self.runsCalls() && !askers.isEmpty())) {
+        if (!answersItself(askers)) {
             return relay.ask(request, type, askers);
         }
-        return request.at(new Desk(this, ownStore(), rightsOf(askers)));
+        return request.at(new Desk(this, Transaction.none(ownStore()), rightsOf(askers)));
     }
 
     private Desk deskForOthers(List<Identity> askers) {
         if (!self.runsCalls()) {
             throw Errors.noStore("a client does not offer");
         }
-        return new Desk(this, ownStore(), rightsOf(askers));
+        return new Desk(this, Transaction.none(ownStore()), rightsOf(askers));
     }
 
     /// Returns 0 on a node without a store.
@@ -198,6 +229,17 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         return host().currentRun().filter(Run.class::isInstance).map(Run.class::cast);
     }
 
+    /// The run on this thread, if it can run again and is of this node's store.
+    @SuppressWarnings("ReferenceEquality") // nodes have no other identity
+    Optional<Parent> currentParent() {
+        return currentRun()
+                .filter(Run::isRepeatable)
+                .filter(run -> run.context().cluster() == this
+                        || (store.isPresent()
+                                && storeId().equals(run.context().store().get().id())))
+                .map(Run::parent);
+    }
+
     /// Waits, and lends out the slots of the function that runs on this thread.
     <T> T waiting(String reason, Run.Waiting<T> wait) throws InterruptedException {
         Optional<Run> run = currentRun();
@@ -228,7 +270,30 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
         return counts;
     }
 
-    Optional<DurableOptions.Transactions> transactions() {
+    /// Lets a test restart the parents of this node.
+    public void checkRestarts(RestartCheck check) {
+        restartCheck = Optional.of(check);
+    }
+
+    @Override
+    public Optional<RestartCheck> restartCheck() {
+        return restartCheck;
+    }
+
+    /// Asks the database whether this node can use its store. It may take as long as a connection does.
+    ///
+    /// @return empty also without a store
+    public Optional<DurableException> storeProblem() {
+        try {
+            store.ifPresent(_ -> ownStore().check(worker.isPresent()));
+            return Optional.empty();
+        } catch (DurableException e) {
+            return Optional.of(e);
+        }
+    }
+
+    @Override
+    public Optional<DurableOptions.Transactions> transactions() {
         return transactions;
     }
 

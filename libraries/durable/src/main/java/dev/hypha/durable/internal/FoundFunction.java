@@ -77,7 +77,7 @@ final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
 
     @Override
     public @Nullable R readResult(WireReader in) {
-        @Nullable Object result = real().readResult(new WireReader(values, in.buffer()));
+        @Nullable Object result = real().readResult(new WireReader(values.forStore((_, _) -> {}), in.buffer()));
         if (result != null && !type.isInstance(result)) {
             throw Errors.badValue(
                     "the result of " + name() + " is a " + result.getClass().getName() + ", but Durable.find was given "

@@ -38,6 +38,11 @@ public final class GivenKeys implements Section {
 
     private void read(DeclaredKey key) {
         String text = typed(key.text()).orElse(key.defaultText());
+        if (text.isEmpty() && !given.containsKey(key.text())) {
+            return;
+        } else if (key.kind() == DeclaredKey.Kind.FLAG && !text.matches("(?i)true|false")) {
+            refuseValue(key, "true or false");
+        }
         try {
             switch (key.kind()) {
                 case NUMBER ->

@@ -18,6 +18,7 @@ import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.Claims;
 import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.durable.internal.store.Timelines;
 import dev.hypha.placement.Placer;
 import dev.hypha.security.Access;
 import dev.hypha.security.Permission;
@@ -25,13 +26,18 @@ import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.TraceContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Answers one request of an operator, and says why calls wait.
@@ -87,6 +93,40 @@ final class Inspector {
                 queries.waits(row.seq()));
     }
 
+    DurableOperator.Timeline timeline(String id) {
+        CallRow row = visible(id);
+        Timelines stored = desk.store().timelines();
+        List<DurableOperator.Activity> all = new ArrayList<>();
+        queries.steps(row.seq()).stream()
+                .filter(this::maySee)
+                .forEach(step -> all.add(activityOf("step", Names.stepName(step.id()), step)));
+        all.addAll(stored.waits(row.seq()));
+        for (String name : stored.compensations(row.seq())) {
+            all.add(queries.row(Names.compensationId(row.seq(), name))
+                    .filter(this::maySee)
+                    .map(call -> activityOf("compensation", name, call))
+                    .orElseGet(() -> new DurableOperator.Activity(
+                            "compensation",
+                            name,
+                            row.state() == CallState.SUCCEEDED ? "unneeded" : "registered",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty())));
+        }
+        all.sort(Comparator.comparing(each -> each.began().orElse(Instant.MAX)));
+        return new DurableOperator.Timeline(all, stored.now());
+    }
+
+    private static DurableOperator.Activity activityOf(String kind, String name, CallRow call) {
+        return new DurableOperator.Activity(
+                kind,
+                name,
+                call.state().name().toLowerCase(Locale.ROOT),
+                Optional.of(Instant.ofEpochMilli(call.submitted())),
+                call.ended().stream().mapToObj(Instant::ofEpochMilli).findFirst(),
+                Optional.of(call.id()));
+    }
+
     private static DurableOperator.Problem problemOf(Failure failure) {
         return new DurableOperator.Problem(
                 failure.code(),
@@ -128,8 +168,16 @@ final class Inspector {
         return new DurableOperator.Counts(
                 desk.service().counts().get(queries),
                 look.oldestDue(),
-                workers().stream().map(Queries.Worker::node).distinct().toList(),
+                workerNames(),
                 Instant.ofEpochMilli(look.now()));
+    }
+
+    /// A worker that has restarted has two leases for a while, but all processes without a network have one name.
+    private List<String> workerNames() {
+        List<String> all = workers().stream().map(Queries.Worker::node).toList();
+        Stream<String> replicas = IntStream.rangeClosed(2, Collections.frequency(all, "local"))
+                .mapToObj(number -> "local (" + number + ")");
+        return Stream.concat(all.stream().distinct(), replicas).sorted().toList();
     }
 
     Request.Rules rules() {
@@ -164,7 +212,7 @@ final class Inspector {
                                 ? ". It holds " + key(row) + " until it is retried, cancelled or deleted"
                                 : "");
             case RUNNING, WAITING -> {
-                if (!row.hasLease()) {
+                if (row.place().equals("running") && !row.hasLease()) {
                     yield "node " + row.node().orElse("?") + " has not renewed its lease; another worker takes over";
                 }
                 yield row.cancelled()
@@ -176,7 +224,7 @@ final class Inspector {
                         ? "it is due at " + Instant.ofEpochMilli(row.due())
                         : "attempt " + row.attempt() + " is due at " + Instant.ofEpochMilli(row.due()) + ", after "
                                 + failure(row);
-            case QUEUED -> whyQueued(row);
+            case QUEUED -> (row.cancelled() ? "it is cancelled, and runs once more to stop; " : "") + whyQueued(row);
         };
     }
 

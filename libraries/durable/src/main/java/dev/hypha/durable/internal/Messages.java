@@ -27,7 +27,7 @@ final class Messages {
     /// A number (8 bytes), and the JSON of a [Relay.Question].
     static final byte QUESTION = '?';
 
-    /// The number of the question, and the JSON of a [Relay.Answer].
+    /// The number of the question, and the JSON of its answer.
     static final byte ANSWER = '!';
 
     private Messages() {}

@@ -1,29 +1,25 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
-import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
-import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.Event;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.Start;
 import dev.hypha.durable.Submitted;
 import dev.hypha.durable.Submitter;
-import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
-import dev.hypha.durable.internal.data.Origin;
-import dev.hypha.durable.internal.data.Signals;
-import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Submissions;
-import dev.hypha.durable.internal.store.Waits;
+import dev.hypha.durable.internal.worker.Parent;
+import dev.hypha.durable.internal.worker.ParentWaits;
 import dev.hypha.durable.internal.worker.Run;
 import dev.hypha.durable.internal.worker.Steps;
-import dev.hypha.security.Permission;
 import dev.hypha.spi.UnitNames;
 import java.sql.Connection;
 import java.time.Duration;
@@ -31,115 +27,49 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// The [Durable] of a node.
 final class NodeDurable implements Durable {
     private final DurableService service;
+    private final NodeSubmitter submitter;
 
     NodeDurable(DurableService service) {
         this.service = service;
+        this.submitter = new NodeSubmitter(service, Optional.empty());
     }
 
     private Requester requester() {
         return Requester.current(service);
     }
 
-    // ---- submitting
-
     @Override
     public <R> Submitted<R> submit(String id, Call<R> call, Start start) {
-        Optional<Submitter> joined = frameworkTransaction();
-        if (joined.isPresent()) {
-            return joined.get().submit(id, call, start);
-        }
-        NewCall added = newCall(Names.newId(id), call, start, List.of());
-        Requester requester = requester();
-        Submissions.Stored stored = requester.ask(new Request.Submit(added), Submissions.Stored.class);
-        return handle(requester, added, call, stored, _ -> {});
+        return submitter.submit(id, call, start);
     }
 
     @Override
     public boolean signal(String id, String name, Object value) {
-        Optional<Submitter> joined = frameworkTransaction();
-        return joined.isPresent()
-                ? joined.get().signal(id, name, value)
-                : operator().signal(id, name, Signals.of(value, name));
+        return submitter.signal(id, name, value);
     }
 
-    private Optional<Submitter> frameworkTransaction() {
-        return service.transactions()
-                .flatMap(all -> all.current().map(connection -> new InTransaction(connection, all::afterCommit)));
+    @Override
+    public boolean send(String id, String topic, String key, Object value) {
+        return submitter.send(id, topic, key, value);
+    }
+
+    @Override
+    public boolean reschedule(String id, Start start) {
+        return submitter.reschedule(id, start);
+    }
+
+    @Override
+    public boolean cancel(String id) {
+        return submitter.cancel(id);
     }
 
     @Override
     public Submitter in(Connection connection) {
-        return new InTransaction(Objects.requireNonNull(connection, "connection"), _ -> {});
-    }
-
-    /// Writes on the application's connection. Whoever has one can write the tables anyway, so the policy is asked
-    /// only when the call starts.
-    private final class InTransaction implements Submitter {
-        private final Connection connection;
-        private final Consumer<Runnable> afterCommit;
-
-        InTransaction(Connection connection, Consumer<Runnable> afterCommit) {
-            this.connection = connection;
-            this.afterCommit = afterCommit;
-        }
-
-        @Override
-        public <R> Submitted<R> submit(String id, Call<R> call, Start start) {
-            Requester requester = requester();
-            NewCall added = newCall(Names.newId(id), call, start, List.of())
-                    .onBehalfOf(service.rightsOf(requester.askers()).uris());
-            Submissions.Stored stored = Submissions.submit(connection, added, service.storeId());
-            afterCommit.accept(() -> service.wakeFor(added));
-            return handle(requester, added, call, stored, _ -> {});
-        }
-
-        @Override
-        public boolean signal(String id, String name, Object value) {
-            String json = Signals.checked(Signals.of(value, Names.text("the name of a signal", name)), name);
-            Waits.Receiver receiver = Waits.receiver(connection, service.storeId(), Desk.storable(id));
-            service.rightsOf(requester().askers()).require(Permission.CALL, receiver.function());
-            boolean counts = Waits.signal(connection, receiver, name, json);
-            afterCommit.accept(service::wakeAll);
-            return counts;
-        }
-    }
-
-    private NewCall newCall(String id, Call<?> call, Start start, List<String> ancestorLanes) {
-        CallHost host = service.host();
-        return new NewCall(
-                id,
-                EncodedCall.of(call, ancestorLanes, host),
-                Timing.of(start),
-                NewCall.laneOf(start),
-                new Origin(service.nodeId().name(), List.of(), host.currentTrace()));
-    }
-
-    private <R> Submitted<R> handle(
-            Requester requester,
-            NewCall added,
-            Call<R> call,
-            Submissions.Stored stored,
-            Consumer<Outcome.Failed<R>> onFailure) {
-        Optional<EncodedCall> other = stored.earlier()
-                .filter(earlier ->
-                        !earlier.isSameAs(added.call(), call, service.host().valuesOf(call.function())));
-        if (other.isPresent()) {
-            CallKind first = other.get().kind();
-            throw new DurableException(
-                    DurableException.Kind.CONFLICT,
-                    "HYP-DUR-003",
-                    "the id '" + added.id() + "' already belongs to a call of " + first.function()
-                            + (first.functionId() == call.function().id()
-                                    ? " with other arguments"
-                                    : ", and this one is of " + call.function())
-                            + "; choose another id or name of the step, or delete the first call");
-        }
-        return new StoredCall<>(requester, stored.seq(), added.id(), call, onFailure);
+        return new NodeSubmitter(service, Optional.of(Objects.requireNonNull(connection, "connection")));
     }
 
     @Override
@@ -149,7 +79,7 @@ final class NodeDurable implements Durable {
                 .askIfKnown(new Request.Find(id), Submissions.Stored.class)
                 .map(stored -> {
                     Call<R> call = FoundFunction.callOf(stored.earlier().orElseThrow(), type, service.host());
-                    return new StoredCall<>(requester, stored.seq(), id, call, _ -> {});
+                    return new StoredCall<>(requester, stored.seq(), id, call, Optional.empty());
                 });
     }
 
@@ -187,27 +117,87 @@ final class NodeDurable implements Durable {
 
     @Override
     public <R> Submitted<R> step(String name, Call<R> call, Start start) throws InterruptedException {
-        Run parent = run("step");
-        parent.checkNeedsOf(call);
+        Parent parent = run("step").parent();
         Steps steps = parent.steps();
-        NewCall added = newCall(steps.idOf(name), pinnedLike(parent, call), start, steps.lanes())
-                .onBehalfOf(TaskContext.current().callerIdentities());
-        Submissions.Stored stored = steps.submit(name, added);
+        NewCall added = below(parent.run(), steps.idOf(name), call, start, steps.lanes());
+        Submissions.Stored stored = steps.submit(name, call, added);
         if (stored.earlier().isEmpty()) {
             service.wakeFor(added);
         }
-        // The policy decides when the step starts, and a denial is its outcome.
-        return handle(new Requester(service, List.of()), added, call, stored, it -> steps.sawFail(stored.seq(), it));
+        Optional<String> other;
+        try {
+            other = stored.earlier().flatMap(earlier -> submitter.difference(earlier, added.call(), call, true));
+        } catch (DurableException e) {
+            throw parent.block("the step '" + name + "' cannot be compared: " + e.getMessage());
+        }
+        if (other.isPresent()) {
+            throw parent.block("the step '" + name + "' is stored as " + other.get()
+                    + ". Deploy code that makes the same call there; under a new name, the step would run again");
+        }
+        parent.done();
+        return new StoredCall<>(new Requester(service, List.of()), stored.seq(), added.id(), call, Optional.of(parent));
+    }
+
+    /// The policy decides when such a call starts, and a denial is its outcome.
+    private NewCall below(Run parent, String id, Call<?> call, Start start, List<String> lanes) {
+        return submitter
+                .newCall(id, pinnedLike(parent, call), start, lanes)
+                .onBehalfOf(TaskContext.current().callerIdentities());
+    }
+
+    @Override
+    public void compensate(String name, Call<?> call) throws InterruptedException {
+        Run run = run("compensate");
+        run.parent()
+                .steps()
+                .compensate(
+                        name,
+                        below(run, Names.compensationId(run.claim().run().seq(), name), call, Start.NOW, List.of()));
+    }
+
+    @Override
+    public void refuseCancel() throws InterruptedException {
+        run("refuseCancel").parent().steps().refuseCancel();
     }
 
     @Override
     public void sleep(String name, Duration duration) throws InterruptedException {
-        run("sleep").steps().sleep(name, duration);
+        run("sleep").parent().waits().sleep(name, duration);
     }
 
     @Override
     public <T> Optional<T> await(String name, Class<T> type, Duration timeout) throws InterruptedException {
-        return run("await").steps().await(name, type, timeout);
+        return run("await").parent().waits().await(name, Optional.empty(), type, timeout);
+    }
+
+    @Override
+    public <T> Optional<T> receive(String name, String topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        return run("receive").parent().waits().await(name, Optional.of(topic), type, timeout);
+    }
+
+    @Override
+    public Optional<Event> awaitFirst(String name, Duration timeout, Event... events) throws InterruptedException {
+        Run run = run("awaitFirst");
+        ParentWaits waits = run.parent().waits();
+        List<Watches.Watch> steps = waits.stepsAmong(List.of(events)).stream()
+                .map(seq -> service.watches().open(seq, run::notice))
+                .toList();
+        try {
+            return waits.awaitFirst(name, timeout, List.of(events));
+        } finally {
+            steps.forEach(Watches.Watch::close);
+        }
+    }
+
+    @Override
+    public String idempotencyKey() {
+        try {
+            return run("idempotencyKey").parent().steps().idempotencyKey();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Errors.unavailable("the call was stopped while it read its key");
+        }
     }
 
     @Override

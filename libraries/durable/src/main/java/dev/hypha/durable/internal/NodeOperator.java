@@ -3,8 +3,11 @@ package dev.hypha.durable.internal;
 import dev.hypha.durable.CallQuery;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Limit;
+import dev.hypha.durable.Start;
 import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.security.Identity;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,31 @@ record NodeOperator(DurableService service, List<Identity> users) implements Dur
     @Override
     public boolean cancel(String id) {
         return requester().ask(new Request.Cancel(id), Boolean.class);
+    }
+
+    @Override
+    public void forceRetry(String id) {
+        var _ = requester().ask(new Request.ForceRetry(id), Boolean.class);
+    }
+
+    @Override
+    public boolean forceCancel(String id) {
+        return requester().ask(new Request.ForceCancel(id), Boolean.class);
+    }
+
+    @Override
+    public boolean reschedule(String id, Instant time) {
+        return requester().ask(new Request.Reschedule(id, Timing.of(Start.at(time))), Boolean.class);
+    }
+
+    @Override
+    public boolean send(String id, String topic, String key, String json) {
+        return requester().ask(new Request.Send(id, topic, key, Signals.checked(json, topic)), Boolean.class);
+    }
+
+    @Override
+    public Timeline timeline(String id) {
+        return requester().ask(new Request.ReadTimeline(id), Timeline.class);
     }
 
     @Override

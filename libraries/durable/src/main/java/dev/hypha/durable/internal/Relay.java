@@ -3,6 +3,7 @@ package dev.hypha.durable.internal;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.security.Identity;
@@ -41,6 +42,7 @@ final class Relay {
     private static final int ANSWERING_MAX = 1_024;
     private static final int ASKERS_MAX = 16;
     private static final int ROUNDS_MAX = 3;
+    private static final String UNREADABLE = "the worker cannot read a request about durable calls";
 
     /// Stands for the answer of a node that does not have this library.
     private static final byte[] NO_SERVICE = new byte[0];
@@ -55,16 +57,6 @@ final class Relay {
 
     /// @param askers those on whose behalf the sender asks. They can only reduce its rights
     record Question(List<String> askers, Request<?> request) {}
-
-    /// @param json the value, if there is no refusal
-    record Answer(String json, Optional<Refusal> refusal) {}
-
-    /// A [DurableException].
-    record Refusal(DurableException.Kind kind, String code, String message) {
-        DurableException exception() {
-            return new DurableException(kind, code, message);
-        }
-    }
 
     private record Pending(NodeId worker, CompletableFuture<Optional<byte[]>> answer) {}
 
@@ -103,10 +95,14 @@ final class Relay {
                     }
                     continue;
                 }
-                Optional<Refusal> refusal = answer.get().refusal();
+                Optional<Answer.Refusal> refusal = answer.get().refusal();
                 if (refusal.isEmpty()) {
                     preferred = worker;
                     return answer.get().json();
+                }
+                if (refusal.get().message().startsWith(UNREADABLE)) { // another worker may have a later release
+                    trouble = refusal.get().exception();
+                    continue;
                 }
                 switch (refusal.get().code()) {
                     case Errors.NO_STORE -> {}
@@ -156,7 +152,7 @@ final class Relay {
             }
             return answer.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .map(message -> message.length == 0
-                            ? refusing(Errors.noStore("the node lacks"))
+                            ? Answer.refusing(Errors.noStore("the node lacks"))
                             : Json.read(Messages.text(message), Answer.class));
         } catch (ExecutionException | TimeoutException e) {
             preferred = null;
@@ -202,7 +198,8 @@ final class Relay {
             try {
                 Answer answer = hasRoom
                         ? answer(from.identity(), Messages.text(kept))
-                        : refusing(Errors.unavailable("the worker has more than " + ANSWERING_MAX + " open requests"));
+                        : Answer.refusing(
+                                Errors.unavailable("the worker has more than " + ANSWERING_MAX + " open requests"));
                 boolean unusedSent = node.send(
                         DurableLibrary.SECTION,
                         from.hello().node(),
@@ -222,16 +219,12 @@ final class Relay {
             List<Identity> askers = Stream.concat(question.askers().stream().map(Identity::new), Stream.of(peer))
                     .distinct()
                     .toList();
-            return new Answer(Json.write(question.request().at(desks.apply(askers))), Optional.empty());
+            return Answer.of(question.request().at(desks.apply(askers)));
         } catch (DurableException e) {
-            return refusing(e);
+            return Answer.refusing(e);
         } catch (RuntimeException e) {
-            return refusing(Errors.badValue("the worker cannot read a request about durable calls (" + e
-                    + "); give it the same release of Hypha as this client, or a later one"));
+            return Answer.refusing(Errors.badValue(
+                    UNREADABLE + " (" + e + "); give it the same release of Hypha as this client, or a later one"));
         }
-    }
-
-    private static Answer refusing(DurableException e) {
-        return new Answer("", Optional.of(new Refusal(e.kind(), e.code(), Errors.withoutCode(e))));
     }
 }

@@ -8,11 +8,15 @@ import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.Limit;
 import dev.hypha.durable.internal.data.EncodedCall;
+import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.NewCall;
+import dev.hypha.durable.internal.data.Timing;
 import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.durable.internal.store.Submissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 
 /// What a node asks of the store, itself or through a worker. The names of the types and their components go over the
 /// network.
@@ -37,7 +41,12 @@ import java.util.Map;
     @JsonSubTypes.Type(value = Request.Pause.class, name = "pause"),
     @JsonSubTypes.Type(value = Request.DefineLimit.class, name = "limit"),
     @JsonSubTypes.Type(value = Request.DefineSchedule.class, name = "schedule"),
-    @JsonSubTypes.Type(value = Request.Unschedule.class, name = "unschedule")
+    @JsonSubTypes.Type(value = Request.Unschedule.class, name = "unschedule"),
+    @JsonSubTypes.Type(value = Request.ForceCancel.class, name = "force-cancel"),
+    @JsonSubTypes.Type(value = Request.ForceRetry.class, name = "force-retry"),
+    @JsonSubTypes.Type(value = Request.Send.class, name = "send"),
+    @JsonSubTypes.Type(value = Request.Reschedule.class, name = "reschedule"),
+    @JsonSubTypes.Type(value = Request.ReadTimeline.class, name = "timeline")
 })
 sealed interface Request<T> {
     /// Carries the request out.
@@ -46,6 +55,46 @@ sealed interface Request<T> {
     /// Whether it may be sent again when its answer was lost.
     default boolean repeatable() {
         return true;
+    }
+
+    /// What a request does to the store.
+    enum Effect {
+        READS,
+        /// It changes a call, as a part of the application's transaction.
+        JOINS,
+        /// It commits by itself, as its caller may wait for what follows.
+        COMMITS
+    }
+
+    default Effect effect() {
+        return switch (this) {
+            case Submit _, Signal _, Send _, Cancel _, ForceCancel _, Delete _, Reschedule _ -> Effect.JOINS;
+            case Retry _, ForceRetry _, Pause _, DefineLimit _, DefineSchedule _, Unschedule _ -> Effect.COMMITS;
+            case Find _,
+                    ReadEnding _,
+                    Unfinished _,
+                    Status _,
+                    Describe _,
+                    ReadTimeline _,
+                    ListCalls _,
+                    Count _,
+                    ListRules _,
+                    StoreId _ -> Effect.READS;
+        };
+    }
+
+    /// By what a parent finds the answer of an earlier run, so these texts are part of the format. They have nothing
+    /// that may differ between runs, such as a trace or the order of a set.
+    default String subject() {
+        return switch (this) {
+            case Submit it -> "the submission of '" + it.call.id() + "'";
+            case Signal it -> "the signal '" + it.name + "' to '" + it.id + "'";
+            case Send it -> "the message '" + it.key + "' of '" + it.topic + "' to '" + it.id + "'";
+            case Reschedule it -> "the new time of '" + it.id + "'";
+            case DefineSchedule it -> "the schedule '" + it.name + "'";
+            case ListCalls it -> "the list " + new TreeSet<>(it.query.states()) + Json.write(it.query.in());
+            default -> "the request " + Json.write(this);
+        };
     }
 
     record Submit(NewCall call) implements Request<Submissions.Stored> {
@@ -125,14 +174,14 @@ sealed interface Request<T> {
     record Cancel(String id) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.cancel(id);
+            return desk.cancel(id, false);
         }
     }
 
     record Retry(String id) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            desk.retry(id);
+            desk.retry(id, false);
             return true;
         }
 
@@ -158,7 +207,7 @@ sealed interface Request<T> {
     record Signal(String id, String name, String json) implements Request<Boolean> {
         @Override
         public Boolean at(Desk desk) {
-            return desk.signal(id, name, json);
+            return desk.signal(id, name, Optional.empty(), json);
         }
     }
 
@@ -189,6 +238,47 @@ sealed interface Request<T> {
         @Override
         public Boolean at(Desk desk) {
             return desk.unschedule(name);
+        }
+    }
+
+    record ForceCancel(String id) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return desk.cancel(id, true);
+        }
+    }
+
+    record ForceRetry(String id) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            desk.retry(id, true);
+            return true;
+        }
+
+        @Override
+        public boolean repeatable() {
+            return false;
+        }
+    }
+
+    record Send(String id, String topic, String key, String json) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return desk.signal(id, topic, Optional.of(key), json);
+        }
+    }
+
+    record Reschedule(String id, Timing timing) implements Request<Boolean> {
+        @Override
+        public Boolean at(Desk desk) {
+            return desk.reschedule(id, timing);
+        }
+    }
+
+    record ReadTimeline(String id) implements Request<DurableOperator.Timeline> {
+        @Override
+        public DurableOperator.Timeline at(Desk desk) {
+            return new Inspector(desk).timeline(id);
         }
     }
 }

@@ -2,12 +2,21 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.TaskContext;
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Transaction;
+import dev.hypha.durable.internal.worker.Parent;
 import dev.hypha.security.Identity;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Makes requests on behalf of some identities.
+/// Makes requests on behalf of some identities: within the application's transaction if there is one, and through
+/// the journal of the parent that runs on this thread.
 ///
 /// @param askers without this node
 record Requester(DurableService service, List<Identity> askers) {
@@ -29,7 +38,61 @@ record Requester(DurableService service, List<Identity> askers) {
     }
 
     <T> T ask(Request<T> request, Class<T> type) {
-        return service.ask(request, type, askers);
+        return ask(request, type, Optional.empty(), answer -> answer);
+    }
+
+    /// @param given the connection of `Durable.in`
+    /// @param check may refuse or reduce the answer before a parent's journal gets it
+    <T> T ask(Request<T> request, Class<T> type, Optional<Connection> given, UnaryOperator<T> check) {
+        Optional<Transaction> joined =
+                given.map(connection -> transactionOn(connection, _ -> {})).or(() -> frameworkTransaction(request));
+        Optional<Parent> parent = service.currentParent();
+        if (parent.isEmpty() && joined.isEmpty()) {
+            return check.apply(service.ask(request, type, askers));
+        }
+        DurableService node =
+                parent.map(it -> (DurableService) it.run().context().cluster()).orElse(service);
+        Rights own = node.rightsOf(service.rightsOf(askers).askers());
+        // Whoever has a connection can write the tables anyway, so the policy is asked only when the call starts.
+        boolean submits = request instanceof Request.Submit;
+        Rights rights = joined.isPresent() && submits ? new Rights(own.node(), own.askers(), false) : own;
+        boolean changes = request.effect() != Request.Effect.READS;
+        if (changes && !submits) {
+            joined.ifPresent(it -> it.store().check(false));
+        }
+        Function<Transaction, T> work = in -> check.apply(request.at(new Desk(node, in, rights)));
+        return parent.isPresent()
+                ? parent.get().journal().ask(request.subject(), type, changes, joined, work)
+                : work.apply(joined.orElseThrow());
+    }
+
+    private Transaction transactionOn(Connection connection, Consumer<Runnable> afterCommit) {
+        return new Transaction(DurableStore.joining(connection, service.storeId()), afterCommit);
+    }
+
+    Optional<Transaction> frameworkTransaction(Request<?> request) {
+        return service.transactions()
+                .flatMap(all -> all.current()
+                        .filter(connection -> canJoin(connection, request))
+                        .map(connection -> transactionOn(connection, all::afterCommit)));
+    }
+
+    /// Submissions and signals must not outlast a transaction, whatever is wrong with it. A read in a snapshot would
+    /// never see a call end.
+    private boolean canJoin(Connection connection, Request<?> request) {
+        if (request instanceof Request.Submit || request instanceof Request.Signal || request instanceof Request.Send) {
+            return true;
+        }
+        try {
+            return service.answersItself(askers)
+                    && switch (request.effect()) {
+                        case READS -> connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
+                        case JOINS -> !connection.isReadOnly();
+                        case COMMITS -> false;
+                    };
+        } catch (SQLException e) {
+            return false; // the transaction has failed
+        }
     }
 
     /// Returns empty if the id of the request is unknown.

@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
+import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableException;
@@ -10,84 +11,78 @@ import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Results;
 import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.Queries;
+import dev.hypha.durable.internal.worker.Parent;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The [Submitted] of a call in the store.
 final class StoredCall<R> implements Submitted<R> {
     private final Requester requester;
-    private final long seq;
-    private final String id;
+    private final CallWait end;
     private final Call<R> call;
-    private final Consumer<Outcome.Failed<R>> onFailure;
+    private final Optional<Parent> stepOf;
 
-    /// @param onFailure receives each failure that is returned
-    StoredCall(Requester requester, long seq, String id, Call<R> call, Consumer<Outcome.Failed<R>> onFailure) {
+    StoredCall(Requester requester, long seq, String id, Call<R> call, Optional<Parent> stepOf) {
         this.requester = requester;
-        this.seq = seq;
-        this.id = id;
+        this.end = new CallWait(requester, seq, id);
         this.call = call;
-        this.onFailure = onFailure;
+        this.stepOf = stepOf;
     }
 
     @Override
     public String id() {
-        return id;
+        return end.id();
     }
 
     @Override
     public Outcome<R> outcome() throws InterruptedException {
-        return await(Long.MAX_VALUE / 2).orElseThrow();
+        return await(Optional.empty()).orElseThrow();
     }
 
     @Override
     public Optional<Outcome<R>> outcome(Duration timeout) throws InterruptedException {
-        return await(Math.clamp(TimeUnit.NANOSECONDS.convert(timeout), 0, Long.MAX_VALUE / 2));
+        return await(Optional.of(timeout));
     }
 
-    private Optional<Outcome<R>> await(long nanos) throws InterruptedException {
-        long until = System.nanoTime() + nanos;
-        DurableService service = requester.service();
-        try (Watches.Watch watch = service.watches().open(seq)) {
-            while (true) {
-                Optional<Queries.Ending> ending = look();
-                long left = until - System.nanoTime();
-                if (ending.isPresent() || left <= 0) {
-                    return ending.map(this::outcomeOf);
-                }
-                var _ = service.waiting("waits for '" + id + "'", () -> watch.await(left));
-            }
+    private Optional<Outcome<R>> await(Optional<Duration> timeout) throws InterruptedException {
+        // A cancelled function may wait for its cleanup.
+        Optional<Parent> current = requester
+                .service()
+                .currentParent()
+                .filter(it -> stepOf.isPresent()
+                        || it.run().isHandedBack()
+                        || !it.run().isStopped());
+        if (current.isEmpty()) {
+            return end.await(timeout).map(this::outcomeOf);
         }
-    }
-
-    /// Returns empty if the call has not ended, or the store does not answer.
-    private Optional<Queries.Ending> look() throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
+        Parent parent = current.get();
+        Optional<Queries.Ending> ending = end.awaitIn(parent, current.equals(stepOf), timeout);
+        ending.flatMap(Queries.Ending::result).ifPresent(result -> parent.holds(result.size()));
+        Optional<Outcome<R>> outcome;
         try {
-            return Optional.of(requester.ask(new Request.ReadEnding(seq, id), Queries.Ending.class))
-                    .filter(Queries.Ending::ended);
+            outcome = ending.map(this::outcomeOf);
         } catch (DurableException e) {
-            // A durable call must not fail for a fault of the store's set-up.
-            boolean insists = e.kind() == DurableException.Kind.UNUSABLE
-                    && requester.service().currentRun().isPresent();
-            if (!insists && !Watches.isPassing(e)) {
+            if (e.kind() != DurableException.Kind.UNUSABLE) {
                 throw e;
             }
-            return Optional.empty();
+            throw parent.block(String.valueOf(e.getMessage()));
         }
+        if (outcome.orElse(null) instanceof Outcome.Failed<R> failed && failed.failure() instanceof Failure.Cancelled) {
+            parent.throwIfCancelled();
+        }
+        parent.done();
+        return outcome;
     }
 
     @SuppressWarnings("NullAway") // a null result is a value of R where R admits it
     private Outcome<R> outcomeOf(Queries.Ending ending) {
+        String id = id();
         if (ending.failure().isPresent()) {
             Outcome.Failed<R> failed = new Outcome.Failed<>(
                     call.named(call.name().map(name -> id + " " + name).orElse(id.isBlank() ? "durable" : id)),
                     StoredFailure.read(ending.failure().get()));
-            onFailure.accept(failed);
+            stepOf.ifPresent(parent -> parent.steps().sawFail(end.seq(), failed));
             return failed;
         }
         CheckedBytes result =
@@ -96,25 +91,34 @@ final class StoredCall<R> implements Submitted<R> {
                 call.function(), id, result, requester.service().host().valuesOf(call.function())));
     }
 
+    private <T> T ask(Function<String, Request<T>> request, Class<T> type) {
+        Function<String, T> byId = id -> requester.ask(request.apply(id), type);
+        return requester
+                .service()
+                .currentParent()
+                .map(parent -> end.evenIfExpired(parent, byId))
+                .orElseGet(() -> byId.apply(id()));
+    }
+
     @Override
     public CallStatus status() {
-        return requester.ask(new Request.Status(id), CallStatus.class);
+        return ask(Request.Status::new, CallStatus.class);
     }
 
     @Override
     public boolean cancel() {
-        boolean cancelled = requester.ask(new Request.Cancel(id), Boolean.class);
-        requester.service().watches().ended(seq);
+        boolean cancelled = ask(Request.Cancel::new, Boolean.class);
+        requester.service().watches().ended(end.seq());
         return cancelled;
     }
 
     @Override
     public void retry() {
-        var _ = requester.ask(new Request.Retry(id), Boolean.class);
+        var _ = ask(Request.Retry::new, Boolean.class);
     }
 
     @Override
     public String toString() {
-        return "durable call '" + id + "' of " + call.function().name();
+        return "durable call '" + id() + "' of " + call.function().name();
     }
 }

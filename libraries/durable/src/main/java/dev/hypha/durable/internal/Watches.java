@@ -35,8 +35,16 @@ final class Watches {
         private final long seq;
         private final Semaphore woken = new Semaphore(0);
 
-        private Watch(long seq) {
+        private final Runnable listener;
+
+        private Watch(long seq, Runnable listener) {
             this.seq = seq;
+            this.listener = listener;
+        }
+
+        private void wake() {
+            woken.release();
+            listener.run();
         }
 
         /// Returns false if the time has passed.
@@ -59,8 +67,9 @@ final class Watches {
         this.unfinished = unfinished;
     }
 
-    synchronized Watch open(long seq) {
-        Watch watch = new Watch(seq);
+    /// @param listener runs at each wake-up; must not block
+    synchronized Watch open(long seq, Runnable listener) {
+        Watch watch = new Watch(seq, listener);
         watches.computeIfAbsent(seq, _ -> new ArrayList<>(1)).add(watch);
         if (!polling) {
             Thread.startVirtualThread(ErrorGuard.restarting("waiting for durable calls", this::poll));
@@ -70,7 +79,7 @@ final class Watches {
     }
 
     synchronized void ended(long seq) {
-        watches.getOrDefault(seq, List.of()).forEach(each -> each.woken.release());
+        watches.getOrDefault(seq, List.of()).forEach(Watch::wake);
     }
 
     /// Lets all threads look for themselves.

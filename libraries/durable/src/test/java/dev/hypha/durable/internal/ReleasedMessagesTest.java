@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
@@ -40,9 +41,9 @@ class ReleasedMessagesTest {
                 line("ENDED", type -> Messages.of(type, NUMBER, 9)),
                 line("STORE", type -> Messages.of(type, NUMBER, "store-1")),
                 envelope("QUESTION", new Relay.Question(List.of("hypha:local"), Json.read(request, Request.class))),
-                envelope("ANSWER", new Relay.Answer("\"ü\"", Optional.empty()))));
+                envelope("ANSWER", new Answer("\"ü\"", Optional.empty()))));
         for (DurableException.Kind kind : DurableException.Kind.values()) {
-            lines.add(envelope("ANSWER", new Relay.Answer("", Optional.of(new Relay.Refusal(kind, "code", "why")))));
+            lines.add(envelope("ANSWER", new Answer("", Optional.of(new Answer.Refusal(kind, "code", "why")))));
         }
         return lines;
     }
@@ -70,7 +71,7 @@ class ReleasedMessagesTest {
         for (String line : Files.readAllLines(fixture)) {
             assertTrue(today.contains(line), line);
             String[] cells = line.split("\t", 2);
-            Class<?> envelope = Map.of("QUESTION", Relay.Question.class, "ANSWER", Relay.Answer.class)
+            Class<?> envelope = Map.of("QUESTION", Relay.Question.class, "ANSWER", Answer.class)
                     .get(cells[0]);
             if (envelope != null) {
                 assertEquals(

@@ -2,6 +2,7 @@ package dev.hypha.checkpoint.jdbc.internal;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -33,10 +34,12 @@ public final class PostgresPool {
         return new HikariDataSource(config);
     }
 
-    /// Drops the connections of a pool if a failure shows that their server has become a standby. New ones find the
-    /// primary.
+    /// Drops the connections of a pool if a failure shows that their server has become a standby, or that the way
+    /// to it is cut. Testing each of them would take seconds, and new ones find the primary.
     public static void renewAfterFailover(DataSource source, SQLException failure) {
-        if (READ_ONLY.equals(failure.getSQLState()) && source instanceof HikariDataSource pool && pool.isRunning()) {
+        boolean isStale =
+                READ_ONLY.equals(failure.getSQLState()) || failure.getCause() instanceof SocketTimeoutException;
+        if (isStale && source instanceof HikariDataSource pool && pool.isRunning()) {
             pool.getHikariPoolMXBean().softEvictConnections();
         }
     }

@@ -15,7 +15,11 @@ import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /// A [Call] as it is stored.
 ///
@@ -71,7 +75,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
 
     @SuppressWarnings("unchecked") // the arguments were made by or for this function
     private static CheckedBytes write(FunctionDescriptor<?, ?> function, Object arguments, ValueCodec values) {
-        WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
+        WireWriter out = new WireWriter(values.forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
         ScopedValue.where(SharedValues.STORING, true)
                 .run(() -> ((FunctionDescriptor<Object, ?>) function).writeArguments(arguments, out));
         return CheckedBytes.of(out.buffer().flip());
@@ -82,19 +86,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
     /// @param function the one whose id is stored
     /// @throws DurableException if the row is damaged, or this version of the code cannot read it
     public <A, R> Call<R> read(FunctionDescriptor<A, R> function, ValueCodec values) {
-        ByteBuffer content = arguments.content("the arguments");
-        A read;
-        try {
-            WireReader in = new WireReader(values, content);
-            read = function.readArguments(in);
-            in.expectEnd();
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            throw new DurableException(
-                    DurableException.Kind.UNUSABLE,
-                    "HYP-DUR-019",
-                    "this version of " + function.name() + " cannot read the stored arguments: " + reason(e)
-                            + ". Deploy a version that can, and retry the call");
-        }
+        A read = readArguments(function, values.forStore((_, _) -> {}));
         try {
             Call<R> call = StoredOptions.read(options).applyTo(Call.of(function, read));
             call = kind.unit().isEmpty() ? call : call.in(kind.unit());
@@ -102,6 +94,21 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
             return kind.placement().isEmpty() ? call : placed(call, kind.readPlacement());
         } catch (RuntimeException e) {
             throw Errors.damaged("the options of the call cannot be read (" + reason(e) + ")");
+        }
+    }
+
+    private <A> A readArguments(FunctionDescriptor<A, ?> function, ValueCodec values) {
+        WireReader in = new WireReader(values, arguments.content("the arguments"));
+        try {
+            A read = function.readArguments(in);
+            in.expectEnd();
+            return read;
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            throw new DurableException(
+                    DurableException.Kind.UNUSABLE,
+                    Errors.UNREADABLE,
+                    "this version of " + function.name() + " cannot read the stored arguments: " + reason(e)
+                            + ". Deploy a version that can, and retry the call");
         }
     }
 
@@ -121,19 +128,27 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
         return call;
     }
 
-    /// Whether this is the same function with equal arguments. Their bytes may differ, such as by the order of a set
-    /// or the version of a record.
-    public boolean isSameAs(EncodedCall other, Call<?> otherCall, ValueCodec values) {
-        if (kind.functionId() != other.kind.functionId()
-                || !UnitNames.nameOf(kind.unit()).equals(UnitNames.nameOf(other.kind.unit()))) {
-            return false;
+    /// Whether both calls are of one function in one unit, whatever their signatures and versions.
+    public boolean hasNameOf(EncodedCall other) {
+        return kind.function().equals(other.kind.function())
+                && UnitNames.nameOf(kind.unit()).equals(UnitNames.nameOf(other.kind.unit()));
+    }
+
+    /// Compares these arguments with those of a new call, by the rules of [ValueComparison].
+    ///
+    /// @param function the one whose id is stored
+    /// @return the parameter that differs
+    public Optional<String> differenceTo(
+            FunctionDescriptor<?, ?> function, EncodedCall other, Call<?> otherCall, ValueCodec values) {
+        if (kind.functionId() == other.kind.functionId() && arguments.equals(other.arguments)) {
+            return Optional.empty();
         }
-        if (arguments.equals(other.arguments)) {
-            return true;
-        }
-        Object mine = read(otherCall.function(), values).arguments();
-        return mine.equals(otherCall.arguments())
-                || write(otherCall.function(), mine, values).equals(other.arguments);
+        Map<Class<?>, Set<String>> fields = new HashMap<>();
+        Object stored = readArguments(function, values.forStore(fields::put));
+        return stored.equals(otherCall.arguments())
+                ? Optional.empty()
+                : new ValueComparison(fields, values)
+                        .firstDifference(stored, other.readArguments(otherCall.function(), values));
     }
 
     /// The options for people.
@@ -151,6 +166,7 @@ public record EncodedCall(CallKind kind, String options, CheckedBytes arguments)
             stored.timeout().ifPresent(time -> parts.add("within " + time));
             stored.retries().ifPresent(retries -> {
                 parts.add("up to " + retries.policy().attempts() + " attempts"
+                        + (retries.evenAfterTimeout() ? ", also after a timeout" : "")
                         + (retries.except().isEmpty() ? "" : " except " + String.join(", ", retries.except())));
             });
         } catch (RuntimeException e) {

@@ -2,18 +2,31 @@ package dev.hypha.durable.internal.data;
 
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableException.Kind;
+import java.sql.SQLException;
 
 /// The exceptions that several classes throw.
 public final class Errors {
     public static final String NO_STORE = "HYP-DUR-001";
     public static final String DAMAGED = "HYP-DUR-009";
     public static final String OTHER_STORE = "HYP-DUR-011";
+    public static final String UNREADABLE = "HYP-DUR-019";
+    public static final String BLOCKED = "HYP-DUR-021";
     public static final String CLOSED = "HYP-RUN-001";
 
     private Errors() {}
 
     public static String withoutCode(DurableException e) {
         return String.valueOf(e.getMessage()).substring(e.code().length() + 1);
+    }
+
+    /// Whether the store or its set-up is at fault, and not the request.
+    public static boolean isOfStore(DurableException e) {
+        return e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.UNUSABLE;
+    }
+
+    /// Whether PostgreSQL has given up waiting for the rows of another transaction.
+    public static boolean isLocked(DurableException e) {
+        return e.getCause() instanceof SQLException cause && "55P03".equals(cause.getSQLState());
     }
 
     public static DurableException noStore(String who) {

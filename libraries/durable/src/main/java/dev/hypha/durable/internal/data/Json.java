@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The text is ASCII, so that no database or encoding can change it.
 public final class Json {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .addModules(new Jdk8Module(), new JavaTimeModule())
+            .addModules(new Jdk8Module(), new JavaTimeModule(), new OrderedEnumSets())
             .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

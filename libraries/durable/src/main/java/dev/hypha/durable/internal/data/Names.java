@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.data;
 import dev.hypha.durable.DurableException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /// Checks the names that users give, and builds the ones that are stored.
@@ -10,6 +11,7 @@ public final class Names {
     private static final String RESERVED = "hypha:";
     private static final String STEP = RESERVED + "step/";
     private static final String SCHEDULE = RESERVED + "schedule/";
+    private static final String COMPENSATION = RESERVED + "compensation/";
     private static final int LENGTH_MAX = 256;
     private static final int SHOWN_MAX = 60;
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9._-]{1,64}");
@@ -63,6 +65,26 @@ public final class Names {
 
     public static String stepId(long parent, String name) {
         return STEP + parent + "/" + text("the name of a step", name);
+    }
+
+    public static boolean isStep(String id) {
+        return id.startsWith(STEP);
+    }
+
+    /// The id under which a parent keeps a call that it has submitted, when the call's own id has become free.
+    public static String keptId(long parent, long seq, String id) {
+        return STEP + parent + "/submitted " + id + " (" + seq + ")";
+    }
+
+    public static String compensationId(long parent, String name) {
+        return COMPENSATION + parent + "/" + name;
+    }
+
+    /// The number of the call that a compensation undoes.
+    public static OptionalLong compensatedBy(String id) {
+        return id.startsWith(COMPENSATION)
+                ? OptionalLong.of(Long.parseLong(id.split("/", 3)[1]))
+                : OptionalLong.empty();
     }
 
     public static String stepName(String id) {

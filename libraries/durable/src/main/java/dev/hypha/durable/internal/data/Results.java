@@ -21,7 +21,7 @@ public final class Results {
     /// @throws DurableException if the result cannot be stored
     @SuppressWarnings("unchecked") // the function made the result
     public static CheckedBytes write(FunctionDescriptor<?, ?> function, @Nullable Object result, ValueCodec values) {
-        WireWriter out = new WireWriter(values, ByteBuffer.allocate(FIRST_BYTES));
+        WireWriter out = new WireWriter(values.forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
         try {
             ScopedValue.where(SharedValues.STORING, true)
                     .run(() -> ((FunctionDescriptor<?, Object>) function).writeResult(result, out));
@@ -40,7 +40,7 @@ public final class Results {
     /// @throws DurableException if the bytes are damaged, or this version of the code cannot read them
     public static <R> @Nullable R read(
             FunctionDescriptor<?, R> function, String id, CheckedBytes result, ValueCodec values) {
-        WireReader in = new WireReader(values, result.content("the result of '" + id + "'"));
+        WireReader in = new WireReader(values.forStore((_, _) -> {}), result.content("the result of '" + id + "'"));
         try {
             @Nullable R value = function.readResult(in);
             in.expectEnd();
@@ -50,7 +50,7 @@ public final class Results {
         } catch (RuntimeException e) {
             throw new DurableException(
                     DurableException.Kind.UNUSABLE,
-                    "HYP-DUR-019",
+                    Errors.UNREADABLE,
                     "this process cannot read the result of '" + id + "': " + EncodedCall.reason(e)
                             + ". Give it the version of " + function.name() + " that the workers have");
         }

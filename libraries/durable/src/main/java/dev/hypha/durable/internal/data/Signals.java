@@ -1,10 +1,18 @@
 package dev.hypha.durable.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hypha.spi.internal.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /// Converts the values of signals to the JSON that is stored.
 public final class Signals {
+    private static final Set<String> UNSET = Set.of("null", "false", "0", "0.0");
+
     private Signals() {}
 
     /// Refuses a value that its own class could not read again.
@@ -39,5 +47,42 @@ public final class Signals {
             throw Errors.tooLarge("the signal '" + name + "'", stored.length(), EncodedCall.ARGUMENT_BYTES_MAX);
         }
         return stored;
+    }
+
+    /// Finds a field that was not read, and that resembles one which the JSON lacks.
+    ///
+    /// @param read what the JSON was read as
+    /// @return such as `'aproved' instead of 'approved'`
+    public static Optional<String> misspelling(String json, Object read) {
+        try {
+            return misspelling(Json.read(json, JsonNode.class), Json.read(Json.write(read), JsonNode.class));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // its class can only be read
+        }
+    }
+
+    private static Optional<String> misspelling(JsonNode sent, JsonNode read) {
+        List<String> found = new ArrayList<>();
+        for (int at = 0; sent.isArray() && at < sent.size(); at++) {
+            misspelling(sent.get(at), read.path(at)).ifPresent(found::add);
+        }
+        for (var given : sent.properties()) {
+            if (read.has(given.getKey())) {
+                misspelling(given.getValue(), read.get(given.getKey())).ifPresent(found::add);
+                continue;
+            }
+            read.properties().stream()
+                    .filter(each -> !sent.has(each.getKey()) && resembles(given.getKey(), each.getKey()))
+                    .filter(each -> UNSET.contains(each.getValue().toString())
+                            && !each.getValue().equals(given.getValue()))
+                    .forEach(each -> found.add("'" + given.getKey() + "' instead of '" + each.getKey() + "'"));
+        }
+        return found.stream().findFirst();
+    }
+
+    private static boolean resembles(String given, String wanted) {
+        int edits = Math.min(2, wanted.length() / 4);
+        return Math.abs(given.length() - wanted.length()) <= edits
+                && Spelling.distance(given.toLowerCase(Locale.ROOT), wanted.toLowerCase(Locale.ROOT)) <= edits;
     }
 }

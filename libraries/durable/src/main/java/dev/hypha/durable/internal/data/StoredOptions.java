@@ -22,10 +22,15 @@ public record StoredOptions(
             new StoredOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /// The parts of [RetryRules] that are data.
-    public record Retries(RetryPolicy policy, List<String> except, boolean evenIfChildrenGaveUp) {
+    public record Retries(
+            RetryPolicy policy,
+            List<String> except,
+            boolean evenIfChildrenGaveUp,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean evenAfterTimeout) {
         RetryRules rules() {
             RetryRules rules = RetryRules.of(policy);
             rules = except.isEmpty() ? rules : rules.except(except.toArray(String[]::new));
+            rules = evenAfterTimeout ? rules.evenAfterTimeout() : rules;
             return evenIfChildrenGaveUp ? rules.evenIfChildrenGaveUp() : rules;
         }
     }
@@ -40,7 +45,10 @@ public record StoredOptions(
                 plain
                         ? Optional.empty()
                         : Optional.of(new Retries(
-                                rules.policy(), rules.exceptedClassNames(), rules.retriesIfChildrenGaveUp())),
+                                rules.policy(),
+                                rules.exceptedClassNames(),
+                                rules.retriesIfChildrenGaveUp(),
+                                rules.retriesAfterTimeout())),
                 ancestorLanes.isEmpty() ? Optional.empty() : Optional.of(ancestorLanes));
         return options.equals(EMPTY) ? EMPTY_JSON : Json.write(options);
     }

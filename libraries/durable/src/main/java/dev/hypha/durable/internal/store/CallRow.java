@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.durable.internal.data.Wake;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -39,14 +40,14 @@ public record CallRow(
 
     /// The [CallState] of a row `q` of `queue` that is not dead.
     static final String LIVE_STATE = """
-            CASE WHEN q.state = 'running' AND q.waiting IS NULL THEN 'RUNNING' WHEN q.state = 'running' THEN 'WAITING'
+            CASE WHEN q.state = 'running' AND q.waiting IS NULL THEN 'RUNNING' WHEN q.state = 'running' OR (q.waiting IS NOT NULL AND q.due > {now}) THEN 'WAITING'
                 WHEN q.due > {now} THEN 'DELAYED' ELSE 'QUEUED' END""";
 
     /// Needs a condition on `c`.
     static final String SELECT = """
             SELECT c.seq, c.id, c.function_id, c.function_name, c.priority, c.placement, c.unit, c.options,
                 c.callers, c.trace,
-                c.lane, c.submitted, CASE WHEN q.due > c.due AND q.due > {now} THEN q.due ELSE c.due END AS due,
+                c.lane, c.submitted, CASE WHEN q.due > c.due AND q.waiting IS NULL AND q.due > {now} THEN q.due ELSE c.due END AS due,
                 (SELECT id FROM $calls WHERE seq = c.parent) AS parent, q.state AS place, q.crashes, q.cancel, q.waiting,
                 (SELECT 1 FROM $leases WHERE id = q.owner AND expires >= {clock}) AS has_lease,
                 COALESCE(o.attempt, q.attempt, 1) AS attempt, COALESCE(o.node, q.node) AS node, o.ended,
@@ -74,7 +75,7 @@ public record CallRow(
                 row.getInt("cancel") != 0,
                 row.getInt("has_lease") != 0,
                 Sql.optional(row, "node"),
-                Sql.optional(row, "waiting"),
+                Sql.optional(row, "waiting").map(Wake::reasonIn),
                 Sql.optional(row, "failure"),
                 row.getLong("submitted"),
                 row.getLong("due"),

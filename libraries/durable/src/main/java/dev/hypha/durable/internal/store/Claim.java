@@ -23,7 +23,8 @@ public record Claim(
         String origin,
         String callers,
         String trace,
-        long due) {
+        long due,
+        boolean cancelledWhileParked) {
 
     static Claim read(ResultSet row) throws SQLException {
         return new Claim(
@@ -36,7 +37,8 @@ public record Claim(
                 Sql.text(row, "origin"),
                 Sql.text(row, "callers"),
                 Sql.text(row, "trace"),
-                row.getLong("due"));
+                row.getLong("due"),
+                (row.getInt("cancel") & LiveRow.WHILE_PARKED) != 0);
     }
 
     static EncodedCall readCall(ResultSet row) throws SQLException {

@@ -33,6 +33,8 @@ public final class Claims {
             UNION ALL SELECT 'limits', (SELECT min(due) FROM $pokes), 0, ''
             UNION ALL SELECT 'alone', seq, queue, '' FROM $queue WHERE state = 'alone' AND due <= {now}
                 AND COALESCE(owner, 0) = 0
+            UNION ALL SELECT 'parked', (SELECT seq FROM $notices n WHERE (
+                SELECT 1 FROM $queue WHERE seq = n.seq AND {parked}) = 1 LIMIT 1), 0, ''
             UNION ALL SELECT 'pause', 0, 0, function_name FROM $pauses
             UNION ALL SELECT 'notice', seq, 0, '' FROM $notices n
                 WHERE (SELECT owner FROM $queue WHERE seq = n.seq) = ?
@@ -59,7 +61,8 @@ public final class Claims {
             OptionalLong limitsDue,
             Map<Long, Long> suspects,
             Set<String> paused,
-            Set<Long> notices) {
+            Set<Long> notices,
+            boolean parkedHaveNotices) {
         /// How long the oldest call has been ready for a worker.
         public Duration oldestDue() {
             return Duration.ofMillis(now - queues.values().stream().reduce(now, Math::min));
@@ -95,6 +98,7 @@ public final class Claims {
                         row.getString("name")),
                 lease));
         long now = 0;
+        boolean parked = false;
         OptionalLong limitsDue = OptionalLong.empty();
         Map<Long, Long> queues = new HashMap<>();
         Map<Long, Long> suspects = new TreeMap<>();
@@ -110,11 +114,12 @@ public final class Claims {
                 case "queue" -> queues.put(number, each.other());
                 case "limits" -> limitsDue = OptionalLong.of(Math.min(number, limitsDue.orElse(number)));
                 case "alone" -> suspects.put(number, each.other());
+                case "parked" -> parked = true;
                 case "pause" -> paused.add(each.name());
                 default -> notices.add(number);
             }
         }
-        return new Look(now, queues, limitsDue, suspects, paused, notices);
+        return new Look(now, queues, limitsDue, suspects, paused, notices, parked);
     }
 
     /// Reads what the calls of a queue have in common. A call whose row does not fit its queue becomes a dead letter.
@@ -157,12 +162,15 @@ public final class Claims {
 
     /// Claims the calls of a queue that have been due for the longest time. If this throws, they may be claimed
     /// nevertheless: see [#owned].
-    public List<Claim> claim(Claimant by, long queue, int most) {
+    ///
+    /// @param since no call is due earlier. Under an old snapshot, the index keeps the entries of all ended calls
+    ///     there
+    public List<Claim> claim(Claimant by, long queue, long since, int most) {
         return claim(new Wish(
                 by,
-                "seq {among} SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? AND due <= {now} AND "
-                        + MAY_START + " ORDER BY due, seq LIMIT ? {skip} {end}",
-                List.of(queue, by.lease(), by.function(), most)));
+                "seq {among} SELECT seq FROM $queue WHERE state = 'ready' AND queue = ? AND due >= ?"
+                        + " AND due <= {now} AND " + MAY_START + " ORDER BY due, seq LIMIT ? {skip} {end}",
+                List.of(queue, since, by.lease(), by.function(), most)));
     }
 
     /// Keeps other workers away from a call that must run alone, while this one lets its own calls end.
@@ -206,13 +214,21 @@ public final class Claims {
         return owned;
     }
 
+    /// Whether a run is the current one of a call that is cancelled.
+    public boolean isCancelled(RunId run) {
+        return database.read(
+                sql -> sql.exists("SELECT 1 FROM $queue WHERE {run} AND cancel > 0", run.seq(), run.token()));
+    }
+
     /// Removes the notices of some calls.
     ///
     /// @return those of the calls that are cancelled
     public long[] takeNotices(Collection<Long> seqs) {
         long[] all = Sql.array(seqs);
         // In this order, a cancellation between the two statements leaves its notice.
-        var _ = database.single(sql -> sql.update("DELETE FROM $notices WHERE seq {in}", all));
+        var _ = database.single(sql -> sql.update(
+                "DELETE FROM $notices WHERE seq {in} AND (SELECT state FROM $queue WHERE seq = $notices.seq) = 'running'",
+                all));
         return database.read(sql -> sql.longs("SELECT seq FROM $queue WHERE seq {in} AND cancel > 0", all));
     }
 }

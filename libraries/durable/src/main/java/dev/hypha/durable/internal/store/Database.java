@@ -32,7 +32,19 @@ public abstract class Database implements AutoCloseable {
         /// PostgreSQL needs one writing statement.
         SINGLE,
         /// They are one transaction.
-        TRANSACTION
+        TRANSACTION,
+        /// Like `SINGLE`, but it gives up within moments if an application's transaction has locked a row.
+        BRIEF_SINGLE,
+        /// The same for `TRANSACTION`.
+        BRIEF_TRANSACTION;
+
+        boolean isTransaction() {
+            return this == TRANSACTION || this == BRIEF_TRANSACTION;
+        }
+
+        boolean isBrief() {
+            return this == BRIEF_SINGLE || this == BRIEF_TRANSACTION;
+        }
     }
 
     Database(String name) {
@@ -55,7 +67,7 @@ public abstract class Database implements AutoCloseable {
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             if (dialect instanceof PostgresDialect) {
-                return new PostgresDatabase("the application's database", source, () -> {});
+                return PostgresDatabase.ofApplication(source);
             }
             file = new Sql(connection, dialect)
                     .texts("SELECT COALESCE(file, '') FROM pragma_database_list WHERE name = 'main'")
@@ -89,8 +101,13 @@ public abstract class Database implements AutoCloseable {
         return run(Mode.TRANSACTION, false, work);
     }
 
+    /// A [Mode#BRIEF_TRANSACTION].
+    final <T> T briefly(Work<T> work) {
+        return run(Mode.BRIEF_TRANSACTION, false, work);
+    }
+
     /// @param repeatable whether the work may be done again if it is unknown whether it has committed
-    final <T> T run(Mode mode, boolean repeatable, Work<T> work) {
+    <T> T run(Mode mode, boolean repeatable, Work<T> work) {
         for (int tries = 1; ; tries++) {
             try {
                 return runOnce(mode, work);
@@ -106,7 +123,12 @@ public abstract class Database implements AutoCloseable {
     abstract <T> T runOnce(Mode mode, Work<T> work) throws SQLException;
 
     /// Returns access for one thread that does not wait for the connections of others. It is closed with this one.
-    abstract Database reserved();
+    Database reserved() {
+        return this;
+    }
+
+    /// Lets [#reserved] access replace its connection when that has been silent for so long.
+    void expectAnswersWithin(Duration time) {}
 
     @Override
     public abstract void close();

@@ -36,13 +36,14 @@ abstract class Dialect {
     /// Needs the condition of a [Claims.Wish]. Parameters: lease, node, repeatable.
     static final String CLAIM = """
             UPDATE $queue SET state = 'running', owner = ?, node = ?, repeatable = ?, token = {next token},
-                runs = runs + 1
+                runs = runs + 1,
+                waiting = NULL
             WHERE
             """;
 
     /// The columns of [Claim#read], from a claimed row `q`.
     static final String CLAIMED = """
-            q.seq, q.token, q.attempt, q.lane, q.checkpoint, c.id, c.function_id, c.function_name, c.priority,
+            q.seq, q.token, q.attempt, q.lane, q.checkpoint, q.cancel, c.id, c.function_id, c.function_name, c.priority,
             c.placement, c.unit, c.options, c.arguments, c.callers, c.trace, c.origin, c.due
             """;
 
@@ -68,7 +69,9 @@ abstract class Dialect {
 
     final String expand(String text) {
         return expanded.computeIfAbsent(text, _ -> {
-            String sql = text.replace("{now}", "(SELECT {clock} + clock_offset FROM $meta)")
+            String sql = text.replace("{parked}", "state = 'ready' AND waiting IS NOT NULL AND due > {now}")
+                    .replace("{run}", "seq = ? AND token = ? AND state = 'running'")
+                    .replace("{now}", "(SELECT {clock} + clock_offset FROM $meta)")
                     .replace("{version}", String.valueOf(Schema.VERSION));
             for (var word : words.entrySet()) {
                 sql = sql.replace("{" + word.getKey() + "}", word.getValue());

@@ -1,8 +1,10 @@
 package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.internal.data.Millis;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 
 /// The durable calls in one database, divided by subject. Thread safe, also between processes. Every method of its
 /// parts throws [dev.hypha.durable.DurableException] if the database cannot be used.
@@ -25,6 +27,31 @@ public final class DurableStore implements AutoCloseable {
             database.close();
             throw e;
         }
+    }
+
+    /// The store as the application's transaction sees it.
+    ///
+    /// @param id the store that the connection must lead to
+    public static DurableStore joining(Connection connection, String id) {
+        return new DurableStore(new Joined(connection), id);
+    }
+
+    /// Does work in one transaction, which gives up at the locks of applications.
+    public <T> T atomically(Function<DurableStore, T> work) {
+        return database.briefly(sql -> work.apply(new DurableStore(new Enclosed(database.name(), sql), id)));
+    }
+
+    /// Throws unless the tables are those of this store.
+    ///
+    /// @param asWorker whether the user must also have the rights to claim calls
+    public void check(boolean asWorker) {
+        var _ = database.read(sql -> {
+            Schema.check(sql, id, database.name());
+            if (asWorker) {
+                Schema.checkRights(sql);
+            }
+            return true;
+        });
     }
 
     /// A random text that the tables got when they were created.
@@ -58,6 +85,30 @@ public final class DurableStore implements AutoCloseable {
 
     public Waits waits() {
         return new Waits(database);
+    }
+
+    public Inbox inbox() {
+        return new Inbox(database);
+    }
+
+    public Answers answers() {
+        return new Answers(database);
+    }
+
+    public Parking parking() {
+        return new Parking(database);
+    }
+
+    public Compensations compensations() {
+        return new Compensations(database);
+    }
+
+    public Retries retries() {
+        return new Retries(database);
+    }
+
+    public Timelines timelines() {
+        return new Timelines(database);
     }
 
     public Schedules schedules() {

@@ -9,14 +9,17 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
-/// Ends calls and runs within one transaction, with all that follows: keys are released, and steps are cancelled.
+/// Ends calls and runs within one transaction, with all that follows: keys are released, steps are cancelled,
+/// parked parents are woken, and compensations begin.
 final class Endings {
     /// After this number of crashes without progress a call runs alone.
     static final int CRASHES_ALONE = 2;
@@ -28,8 +31,16 @@ final class Endings {
     /// The calls whose steps are still to be cancelled. A list instead of recursion, because steps may nest deeply.
     private final Queue<Long> parents = new ArrayDeque<>();
 
+    private final Queue<Long> unsuccessful = new ArrayDeque<>();
+    private boolean madeWork;
+
     Endings(Sql sql) {
         this.sql = sql;
+    }
+
+    /// Whether other calls may have become due.
+    boolean madeWork() {
+        return madeWork;
     }
 
     void succeed(LiveRow row, CheckedBytes result) throws SQLException {
@@ -38,7 +49,7 @@ final class Endings {
                 VALUES (?, ?, 'SUCCEEDED', {now}, ?, ?, ?) ON CONFLICT (seq) DO NOTHING
                 """, row.seq(), row.isStep(), row.attempt(), row.node(), result);
         remove(row);
-        cancelSteps();
+        endDependents();
     }
 
     /// A call that was to be cancelled counts as cancelled, whatever its function has made of that.
@@ -49,6 +60,9 @@ final class Endings {
             endCancelled(row, row.cancel(), new Failure.Cancelled(failure.mayHaveRun() || row.runs() > 1, false));
         } else {
             recordFailure(row, CallState.FAILED, failure, cause, false);
+            if (cause.isPresent()) {
+                Retries.noteEscaped(sql, row.seq(), cause.getAsLong());
+            }
             // The failure of a step is for its parent to handle, and a call that waited too long gives way.
             boolean waitedTooLong = failure instanceof Failure.TimedOut && row.runs() == 0;
             if (row.holds() && !row.isStep() && !waitedTooLong) {
@@ -57,7 +71,7 @@ final class Endings {
                 remove(row);
             }
         }
-        cancelSteps();
+        endDependents();
     }
 
     private void keepKey(LiveRow row) throws SQLException {
@@ -66,13 +80,19 @@ final class Endings {
                 WHERE seq = ?
                 """, row.seq());
         poke(row); // the limit may have stopped being ordered
-        if (row.hasSteps()) {
+        tellDependents(row);
+    }
+
+    private void tellDependents(LiveRow row) throws SQLException {
+        if (row.hasDependents()) {
             parents.add(row.seq());
+            madeWork |= Parking.ended(sql, row.seq());
         }
     }
 
     private void endCancelled(LiveRow row, int cancel, Failure.Cancelled failure) throws SQLException {
-        boolean followsParent = cancel == LiveRow.CANCELLED_WITH_PARENT && (!failure.started() || row.repeatable());
+        boolean followsParent =
+                (cancel & LiveRow.CANCELLED_WITH_PARENT) != 0 && (!failure.started() || row.repeatable());
         recordFailure(row, CallState.CANCELLED, failure, OptionalLong.empty(), followsParent);
         remove(row);
     }
@@ -92,17 +112,18 @@ final class Endings {
                 StoredFailure.write(failure),
                 cause,
                 followsParent);
+        if (row.hasDependents()) {
+            unsuccessful.add(row.seq());
+        }
     }
 
     void remove(LiveRow row) throws SQLException {
         sql.update("DELETE FROM $queue WHERE seq = ?", row.seq());
         poke(row);
-        if (row.hasSteps()) {
-            parents.add(row.seq());
-        }
+        tellDependents(row);
     }
 
-    private void poke(LiveRow row) throws SQLException {
+    void poke(LiveRow row) throws SQLException {
         if (row.lane().isPresent()) {
             sql.update("INSERT INTO $pokes (lane, due) VALUES (?, 0)", row.lane());
         }
@@ -115,6 +136,7 @@ final class Endings {
                 "UPDATE $queue SET attempt = attempt + 1, failure = ? WHERE seq = ?",
                 StoredFailure.write(failure),
                 row.seq());
+        Answers.beginAttempt(sql, row.seq());
         requeue(row, true, List.of(), OptionalLong.of(pauseMillis));
     }
 
@@ -127,30 +149,28 @@ final class Endings {
         }
     }
 
-    /// Hands back those of some started runs that need no decision, with few statements: a worker may have thousands
-    /// of sleeping calls.
+    /// Parks those of some runs that need no decision, with few statements: a worker may have thousands.
     ///
+    /// @param waiting what a row waits for
     /// @return their numbers
-    Set<Long> handBackRepeatable(List<LiveRow> rows) throws SQLException {
-        List<LiveRow> plain = rows.stream()
+    Set<Long> park(List<LiveRow> rows, Function<LiveRow, Optional<String>> waiting) throws SQLException {
+        Map<Long, String> plain = new HashMap<>();
+        rows.stream()
                 .filter(row -> row.isRunning() && row.repeatable() && row.cancel() == 0)
-                .toList();
-        Set<Long> seqs = plain.stream().map(LiveRow::seq).collect(Collectors.toSet());
-        if (!seqs.isEmpty()) {
-            sql.update("""
-                    UPDATE $queue SET owner = NULL, waiting = NULL,
-                        state = CASE WHEN lane IS NOT NULL THEN 'held' WHEN crashes >= ? THEN 'alone' ELSE 'ready' END
-                    WHERE seq {in}
-                    """, CRASHES_ALONE, Sql.array(seqs));
-            Object lanes = plain.stream().flatMap(row -> row.lane().stream()).toArray(String[]::new);
-            sql.update("INSERT INTO $pokes (lane, due) SELECT DISTINCT given.value, 0 FROM {texts}", lanes);
+                .forEach(row -> waiting.apply(row).ifPresent(text -> plain.put(row.seq(), text)));
+        madeWork |= Parking.park(sql, plain);
+        return plain.keySet();
+    }
+
+    void block(LiveRow row, Failure why) throws SQLException {
+        if (row.cancel() != 0 || !Parking.block(sql, row, why)) {
+            fail(row, why, OptionalLong.empty());
         }
-        return seqs;
     }
 
     /// Ends a run whose worker has lost its lease.
     void crashed(LiveRow row) throws SQLException {
-        if (!row.repeatable() || row.waiting()) { // a call that only waited has not caused the crash
+        if (!row.repeatable() || row.waiting().isPresent()) { // a call that only waited has not caused the crash
             handBack(row, true);
             return;
         }
@@ -180,7 +200,7 @@ final class Endings {
     /// @param pauseMillis empty keeps the call's place in its queue
     private void requeue(LiveRow row, boolean started, List<String> lost, OptionalLong pauseMillis)
             throws SQLException {
-        if (row.cancel() != 0) {
+        if (row.cancel() != 0 && (started || (row.cancel() & LiveRow.WHILE_PARKED) == 0)) {
             fail(row, new Failure.Cancelled(started || row.runs() > 1, false), OptionalLong.empty());
             return;
         }
@@ -229,33 +249,47 @@ final class Endings {
     // ---- cancelling
 
     /// Cancels a call that has not ended, and all its steps.
-    void cancel(LiveRow row) throws SQLException {
-        cancelOne(row, LiveRow.CANCELLED);
-        cancelSteps();
+    ///
+    /// @param force whether to end a parked call without running it, and to ignore `refuseCancel`
+    void cancel(LiveRow row, boolean force) throws SQLException {
+        cancelOne(row, LiveRow.CANCELLED, force);
+        endDependents();
     }
 
-    private void cancelOne(LiveRow row, int cancel) throws SQLException {
-        if (!row.isRunning()) {
+    /// A parked parent runs once more, so that it gets its interrupt as it would in memory.
+    private void cancelOne(LiveRow row, int cancel, boolean force) throws SQLException {
+        if (!force && Compensations.refusesCancel(sql, row)) {
+            return;
+        }
+        boolean runsAgain = !force && row.isParked() && !row.isBlocked() && sql.exists("SELECT 1 FROM $leases");
+        if (!row.isRunning() && !runsAgain) {
             endCancelled(row, cancel, new Failure.Cancelled(row.runs() > 0, false));
         } else if (row.cancel() == 0) {
-            sql.update("UPDATE $queue SET cancel = ? WHERE seq = ?", cancel, row.seq());
+            madeWork |= runsAgain && Parking.wake(sql, row.seq());
+            sql.update(
+                    "UPDATE $queue SET cancel = ? WHERE seq = ?",
+                    cancel | (runsAgain ? LiveRow.WHILE_PARKED : 0),
+                    row.seq());
             sql.update("INSERT INTO $notices (seq) VALUES (?)", row.seq());
-            if (row.hasSteps()) {
+            if (row.hasDependents()) {
                 parents.add(row.seq());
             }
         }
     }
 
-    private void cancelSteps() throws SQLException {
+    private void endDependents() throws SQLException {
         while (!parents.isEmpty()) {
             for (long step : sql.longs(
                     "SELECT seq FROM $calls c WHERE parent = ? AND (SELECT 1 FROM $queue WHERE seq = c.seq) = 1",
                     parents.remove())) {
                 Optional<LiveRow> row = LiveRow.lock(sql, step);
                 if (row.isPresent()) {
-                    cancelOne(row.get(), LiveRow.CANCELLED_WITH_PARENT);
+                    cancelOne(row.get(), LiveRow.CANCELLED_WITH_PARENT, false);
                 }
             }
+        }
+        while (!unsuccessful.isEmpty()) {
+            madeWork |= Compensations.begin(sql, unsuccessful.remove());
         }
     }
 }

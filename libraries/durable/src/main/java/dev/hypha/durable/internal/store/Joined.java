@@ -4,22 +4,33 @@ import dev.hypha.durable.internal.data.Errors;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/// Runs statements within the application's transaction.
-final class Joined {
-    static final String NAME = "the database of the application's connection";
+/// Runs statements within the application's transaction. It repeats none, because an error ends that transaction.
+final class Joined extends Database {
+    private final Connection connection;
 
-    private Joined() {}
+    Joined(Connection connection) {
+        super("the database of the application's connection");
+        this.connection = connection;
+    }
 
-    /// @param single whether PostgreSQL needs only one writing statement
-    static <T> T run(Connection connection, boolean single, Database.Work<T> work) {
+    @Override
+    <T> T run(Mode mode, boolean repeatable, Work<T> work) {
         try {
-            return Dialect.of(connection).joining(connection, single, work);
+            return runOnce(mode, work);
         } catch (SQLException e) {
             if ("42P01".equals(e.getSQLState())
                     || String.valueOf(e.getMessage()).contains("no such table")) {
-                throw Errors.otherStore(NAME + " has no tables of durable calls");
+                throw Errors.otherStore(name() + " has no tables of durable calls");
             }
-            throw SqlErrors.of(NAME, e);
+            throw SqlErrors.of(name(), e);
         }
     }
+
+    @Override
+    <T> T runOnce(Mode mode, Work<T> work) throws SQLException {
+        return Dialect.of(connection).joining(connection, !mode.isTransaction(), work);
+    }
+
+    @Override
+    public void close() {}
 }

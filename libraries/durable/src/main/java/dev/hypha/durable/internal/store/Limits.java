@@ -40,7 +40,8 @@ public final class Limits {
                 CASE WHEN ? = 1 THEN
                     (SELECT seq FROM $queue WHERE lane = given.value AND holds = 1 ORDER BY seq LIMIT 1) END AS holder,
                 CASE WHEN ? = 1 THEN (SELECT count(*) FROM $queue WHERE lane = given.value
-                    AND state IN ('ready', 'alone', 'running') AND state <> 'running') END AS ready,
+                    AND state IN ('ready', 'alone', 'running') AND state <> 'running'
+                        AND (period > 0 OR runs = 0)) END AS ready,
                 CASE WHEN ? = 1 THEN
                     (SELECT count(*) FROM $starts WHERE lane = given.value AND expires > {now}) END AS starts,
                 CASE WHEN ? = 1 THEN
@@ -111,6 +112,22 @@ public final class Limits {
         return limits;
     }
 
+    /// How long the oldest call has stood in a line, by the names of the limits. It reads the head of each line.
+    public Map<String, Duration> oldestHeld() {
+        Map<String, Duration> ages = new TreeMap<>();
+        database.read(sql -> sql.query("""
+                WITH RECURSIVE lanes (lane) AS (
+                    SELECT min(lane) FROM $queue WHERE state = 'held'
+                    UNION ALL SELECT (SELECT min(lane) FROM $queue WHERE state = 'held' AND lane > lanes.lane)
+                    FROM lanes WHERE lanes.lane IS NOT NULL)
+                SELECT substr(lane, 1, {position}(lane, '/') - 1), {now} - min((
+                    SELECT due FROM $queue WHERE state = 'held' AND lane = lanes.lane ORDER BY seq LIMIT 1))
+                FROM lanes WHERE lane LIKE '%/%' GROUP BY 1
+                """, row -> Map.entry(row.getString(1), Duration.ofMillis(row.getLong(2)))))
+                .forEach(each -> ages.put(each.getKey(), each.getValue()));
+        return ages;
+    }
+
     public Admitted admit() {
         return database.transaction(Limits::admit);
     }
@@ -119,7 +136,7 @@ public final class Limits {
         sql.dialect().beginAdmission(sql);
         List<String> arrived = sql.texts("""
                 UPDATE $queue SET state = 'held' WHERE seq {among}
-                    SELECT seq FROM $queue WHERE state = 'delayed' AND due <= {now} ORDER BY due, seq LIMIT ? {lock} {end}
+                    SELECT seq FROM $queue WHERE state = 'delayed' AND due <= {now} ORDER BY due, seq LIMIT ? {skip} {end}
                 RETURNING COALESCE(lane, '')
                 """, BATCH);
         List<String> poked = sql.texts("SELECT lane FROM $pokes WHERE due <= {now} ORDER BY due LIMIT ?", BATCH);
@@ -219,17 +236,24 @@ public final class Limits {
             Set<Long> queues = new HashSet<>();
             for (var each : calls.entrySet()) {
                 Limit limit = each.getKey();
-                queues.addAll(sql.query(
+                List<Long> admitted = sql.query(
                         """
                         UPDATE $queue SET state = CASE WHEN crashes >= ? THEN 'alone' ELSE 'ready' END,
                             due = {now}, holds = ?, period = ?
-                        WHERE seq {in} AND state = 'held' RETURNING queue
+                        WHERE seq {among} SELECT seq FROM $queue WHERE seq {in} AND state = 'held' {skip} {end}
+                        RETURNING queue
                         """,
                         row -> row.getLong(1),
                         Endings.CRASHES_ALONE,
                         limit.running() == 1,
                         hasRate(limit) ? Millis.of(limit.period()) : 0L,
-                        Sql.array(each.getValue())));
+                        Sql.array(each.getValue()));
+                queues.addAll(admitted);
+                if (admitted.size() < each.getValue().size()) { // an application's transaction may have locked one
+                    sql.update(
+                            "INSERT INTO $pokes (lane, due) SELECT lane, {now} + 1000 FROM $queue WHERE seq {in} AND state = 'held'",
+                            Sql.array(each.getValue()));
+                }
             }
             if (!pokes.isEmpty()) {
                 sql.batch("INSERT INTO $pokes (lane, due) VALUES (?, ?)", pokes);

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.store;
 
+import dev.hypha.durable.internal.data.Wake;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,8 +9,8 @@ import java.util.Optional;
 /// A row of `queue`, locked until the transaction ends.
 ///
 /// @param holds whether the call keeps its ordered key between its runs
-/// @param hasSteps whether it has ever submitted a step
-/// @param cancel 0, [#CANCELLED] or [#CANCELLED_WITH_PARENT]
+/// @param hasDependents whether it has ever had a step, a compensation, or a parked parent that waits for it
+/// @param cancel 0, [#CANCELLED] or [#CANCELLED_WITH_PARENT], perhaps with [#WHILE_PARKED]
 /// @param lost the workers that have crashed with it since its last progress
 record LiveRow(
         long seq,
@@ -20,14 +21,15 @@ record LiveRow(
         int attempt,
         int runs,
         boolean isStep,
-        boolean hasSteps,
+        boolean hasDependents,
         boolean holds,
         boolean repeatable,
-        boolean waiting,
+        Optional<String> waiting,
         int cancel,
         List<String> lost) {
     static final int CANCELLED = 1;
     static final int CANCELLED_WITH_PARENT = 2;
+    static final int WHILE_PARKED = 4;
 
     private static final String SELECT = """
             SELECT seq, state, token, node, lane, attempt, runs, step, steps, holds, repeatable, waiting, cancel, lost
@@ -56,13 +58,21 @@ record LiveRow(
                 row.getInt("steps") != 0,
                 row.getInt("holds") != 0,
                 row.getInt("repeatable") != 0,
-                row.getString("waiting") != null,
+                Sql.optional(row, "waiting"),
                 row.getInt("cancel"),
                 lost.isEmpty() ? List.of() : List.of(lost.split(",", -1)));
     }
 
     boolean isRunning() {
         return state.equals("running");
+    }
+
+    boolean isParked() {
+        return state.equals("ready") && waiting.isPresent();
+    }
+
+    boolean isBlocked() {
+        return isParked() && Wake.read(waiting.orElseThrow()).blocked();
     }
 
     boolean isDead() {

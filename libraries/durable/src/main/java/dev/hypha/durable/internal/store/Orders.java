@@ -1,16 +1,14 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.CallState;
-import dev.hypha.durable.internal.data.CallKind;
+import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.Errors;
-import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.data.Timing;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 
-/// Carries out what applications and operators order: cancel, retry, delete, pause. A call is named by its number,
+/// Carries out what applications and operators order: cancel, move, delete, pause. A call is named by its number,
 /// which unlike its id is never used again.
 public final class Orders {
     private final Database database;
@@ -19,14 +17,14 @@ public final class Orders {
         this.database = database;
     }
 
-    /// Returns false if the call had succeeded or been cancelled.
-    public boolean cancel(long seq) {
+    /// Returns false if the call had succeeded or been cancelled, or refuses it.
+    public boolean cancel(long seq, boolean force) {
         return database.transaction(sql -> {
             Optional<LiveRow> row = LiveRow.lock(sql, seq);
             Endings endings = new Endings(sql);
             if (row.isPresent() && !row.get().isDead()) {
-                endings.cancel(row.get());
-                return true;
+                endings.cancel(row.get(), force);
+                return force || !Compensations.refusesCancel(sql, row.get());
             }
             if (row.isPresent()) {
                 endings.remove(row.get());
@@ -39,59 +37,42 @@ public final class Orders {
         });
     }
 
-    public void retry(long seq, String id) {
-        var _ = database.transaction(sql -> {
-            if (lockEnded(sql, seq, id, "retried").equals(Optional.of(CallState.SUCCEEDED.name()))) {
-                throw Errors.wrongState(
-                        "'" + id + "' has succeeded, and cannot be retried; delete it, and submit it again");
+    /// Gives a call that has never started another time, also if it was cancelled.
+    ///
+    /// @return false if it has started
+    public boolean reschedule(long seq, String id, Timing timing) {
+        return database.transaction(sql -> {
+            if (LiveRow.lock(sql, seq).isEmpty()
+                    && sql.exists(
+                            "SELECT 1 FROM $outcomes WHERE seq = ? AND step = 0 AND state = 'CANCELLED' AND failure = ? {lock}",
+                            seq,
+                            StoredFailure.write(new Failure.Cancelled(false, false)))) {
+                Retries.revive(sql, seq, id);
             }
-            Optional<String> schedule = Names.scheduleOf(id);
-            if (schedule.isPresent()) {
-                Schedules.resume(sql, schedule.get(), seq);
+            Optional<LiveRow> row = LiveRow.lock(sql, seq).filter(it -> it.runs() == 0 && !it.isDead());
+            if (row.isEmpty()) {
+                return false;
             }
-            Queue<Long> calls = new ArrayDeque<>(List.of(seq));
-            while (!calls.isEmpty()) {
-                calls.addAll(revive(sql, calls.remove(), id));
-            }
+            long now = sql.now();
+            long due = timing.at().orElse(now + timing.delay());
+            sql.update("""
+                    UPDATE $queue SET state = CASE WHEN lane IS NULL THEN 'ready' ELSE 'delayed' END, holds = 0, due = ?,
+                        waiting = NULL, expires = ? + COALESCE(?, expires - (SELECT due FROM $calls WHERE seq = ?))
+                    WHERE seq = ?
+                    """, Math.max(now, due), due, timing.longestWait(), seq, seq);
+            sql.update("UPDATE $calls SET due = ? WHERE seq = ?", due, seq);
+            new Endings(sql).poke(row.get());
             return true;
         });
-    }
-
-    /// Puts an ended call back into the queue.
-    ///
-    /// @return its steps that must follow it
-    private static List<Long> revive(Sql sql, long seq, String id) throws SQLException {
-        if (sql.exists(
-                "SELECT 1 FROM $calls c WHERE parent = ? AND (SELECT cancel FROM $queue WHERE seq = c.seq) > 0", seq)) {
-            throw Errors.wrongState(
-                    "a step of '" + id + "' is still being cancelled; retry the call when it has ended");
-        }
-        List<Long> steps = sql.query("""
-                SELECT seq FROM $calls c WHERE parent = ? AND (
-                    SELECT 1 FROM $outcomes o WHERE o.seq = c.seq AND o.state <> 'SUCCEEDED'
-                        AND (o.follows_parent = 1 OR o.seq = (SELECT cause FROM $outcomes WHERE seq = ?))) = 1
-                """, row -> row.getLong(1), seq, seq);
-        CallKind kind = sql.first(
-                        "SELECT function_id, function_name, priority, placement, unit FROM $calls WHERE seq = ?",
-                        Claim::readKind,
-                        seq)
-                .orElseThrow(() -> Errors.unknown(id));
-        boolean holds = sql.update("DELETE FROM $queue WHERE seq = ? AND state = 'dead'", seq) > 0;
-        sql.update("DELETE FROM $outcomes WHERE seq = ?", seq);
-        sql.update("""
-                INSERT INTO $queue (seq, queue, holds, step, steps, lane, state, due)
-                SELECT seq, ?, ?, CASE WHEN parent IS NULL THEN 0 ELSE 1 END,
-                    COALESCE((SELECT 1 FROM $calls WHERE parent = c.seq LIMIT 1), 0), lane,
-                    CASE WHEN lane IS NULL THEN 'ready' ELSE 'delayed' END, CASE WHEN due > {now} THEN due ELSE {now} END
-                FROM $calls c WHERE seq = ?
-                """, kind.queue(), holds, seq);
-        sql.update("UPDATE $waits SET state = 'open' WHERE seq = ? AND state = 'unreadable'", seq);
-        return steps;
     }
 
     public void delete(long seq, String id) {
         var _ = database.transaction(sql -> {
             var _ = lockEnded(sql, seq, id, "deleted");
+            if (Compensations.arePending(sql, seq)) {
+                throw Errors.wrongState(
+                        "the compensations of '" + id + "' wait for its steps to stop; delete it later");
+            }
             deleteTrees(sql, new long[] {seq});
             return true;
         });
@@ -100,7 +81,7 @@ public final class Orders {
     /// Locks a call that has ended. A step must belong to a call that has failed, because a run may have read it.
     ///
     /// @return the state of its outcome; empty if that row is lost
-    private static Optional<String> lockEnded(Sql sql, long seq, String id, String verb) throws SQLException {
+    static Optional<String> lockEnded(Sql sql, long seq, String id, String verb) throws SQLException {
         long[] parent = sql.longs("SELECT parent FROM $calls WHERE seq = ? AND parent IS NOT NULL", seq);
         if (parent.length > 0
                 && !sql.exists("SELECT 1 FROM $outcomes WHERE seq = ? AND state <> 'SUCCEEDED' {lock}", parent[0])) {

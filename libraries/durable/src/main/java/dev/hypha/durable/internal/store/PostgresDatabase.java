@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -27,18 +28,17 @@ final class PostgresDatabase extends Database {
                 set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true),
                 set_config('plan_cache_mode', 'force_generic_plan', true), set_config('jit', 'off', true)""";
 
-    private static final String SINGLE_PRELUDE = PLANS + ";";
-
-    /// Without the timeout, a process that is stopped within a transaction would keep its locks.
-    private static final String TRANSACTION_PRELUDE = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED;" + PLANS
-            + ", set_config('idle_in_transaction_session_timeout', '5s', true);";
+    /// How long a brief statement waits for a lock. Hypha's own transactions seldom hold one longer.
+    private static final int BRIEF_MILLIS = 100;
 
     private final DataSource source;
     private final Runnable closing;
+    private final Optional<SpareConnection> spare;
     private final List<Reserved> reserved = new CopyOnWriteArrayList<>();
 
-    PostgresDatabase(String name, DataSource source, Runnable closing) {
+    private PostgresDatabase(String name, DataSource source, Optional<SpareConnection> spare, Runnable closing) {
         super(name);
+        this.spare = spare;
         this.source = source;
         this.closing = closing;
     }
@@ -47,39 +47,59 @@ final class PostgresDatabase extends Database {
         PostgresSettings settings = new PostgresSettings(
                 "hypha-durable", url, username, password, CONNECTION_TIMEOUT, TIMEOUT, PostgresSettings.Tls.WARN);
         HikariDataSource pool = PostgresPool.open(settings, CONNECTIONS_MAX);
-        return new PostgresDatabase(settings.address(), pool, pool::close);
+        return new PostgresDatabase(settings.address(), pool, Optional.empty(), pool::close);
+    }
+
+    static PostgresDatabase ofApplication(DataSource source) {
+        Optional<SpareConnection> spare = SpareConnection.of(source);
+        return new PostgresDatabase(
+                "the application's database", source, spare, () -> spare.ifPresent(SpareConnection::close));
     }
 
     @Override
     <T> T runOnce(Mode mode, Work<T> work) throws SQLException {
+        if (spare.isPresent() && spare.get().take()) {
+            return spare.get().useAndReturn(connection -> runOn(connection, mode, Integer.MAX_VALUE, work));
+        }
         try (Connection connection = source.getConnection()) {
-            return runOn(connection, mode, work);
+            return runOn(connection, mode, Integer.MAX_VALUE, work);
         }
     }
 
-    private <T> T runOn(Connection connection, Mode mode, Work<T> work) throws SQLException {
+    /// The server ends a statement before the client gives up. Otherwise its session would go on waiting.
+    private static String prelude(Mode mode, int timeoutMillis) {
+        String limit = "set_config('statement_timeout', '" + timeoutMillis / 10 * 9 + "', true)";
+        if (mode == Mode.INSERT) {
+            return "SELECT " + limit + ";";
+        }
+        String settings = PLANS + ", " + limit
+                + (mode.isBrief() ? ", set_config('lock_timeout', '" + BRIEF_MILLIS + "', true)" : "");
+        // Without the last timeout, a process that is stopped within a transaction would keep its locks.
+        return mode.isTransaction()
+                ? "SET TRANSACTION ISOLATION LEVEL READ COMMITTED;" + settings
+                        + ", set_config('idle_in_transaction_session_timeout', '5s', true);"
+                : settings + ";";
+    }
+
+    private <T> T runOn(Connection connection, Mode mode, int millisMax, Work<T> work) throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
         int timeout = connection.getNetworkTimeout();
+        int wanted = Math.min(millisMax, timeout == 0 ? (int) TIMEOUT.toMillis() : timeout);
         connection.setAutoCommit(true);
-        if (timeout == 0) {
-            connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());
+        if (wanted != timeout) {
+            connection.setNetworkTimeout(Runnable::run, wanted);
         }
         try {
-            Dialect dialect = PostgresDialect.INSTANCE;
-            return switch (mode) {
-                case INSERT -> work.run(new Sql(connection, dialect));
-                case READ, SINGLE -> work.run(new Sql(connection, dialect, SINGLE_PRELUDE, true));
-                case TRANSACTION ->
-                    inTransaction(connection, new Sql(connection, dialect, TRANSACTION_PRELUDE, false), work);
-            };
+            Sql sql = new Sql(connection, PostgresDialect.INSTANCE, prelude(mode, wanted), !mode.isTransaction());
+            return mode.isTransaction() ? inTransaction(connection, sql, work) : work.run(sql);
         } catch (SQLException e) {
             PostgresPool.renewAfterFailover(source, e);
             throw e;
         } finally {
             try {
                 connection.setAutoCommit(autoCommit);
-                if (timeout == 0) {
-                    connection.setNetworkTimeout(Runnable::run, 0);
+                if (wanted != timeout) {
+                    connection.setNetworkTimeout(Runnable::run, timeout);
                 }
             } catch (SQLException _) {
                 // The connection has ended, which the work has reported if it mattered.
@@ -123,7 +143,11 @@ final class PostgresDatabase extends Database {
 
     /// Keeps one connection until it fails.
     private final class Reserved extends Database {
+        private static final int DOUBLINGS_MAX = 4;
+
         private final AtomicReference<@Nullable Connection> idle = new AtomicReference<>();
+        private final AtomicInteger failures = new AtomicInteger();
+        private volatile long patienceMillis = Integer.MAX_VALUE;
         private volatile boolean closed;
 
         Reserved() {
@@ -136,10 +160,13 @@ final class PostgresDatabase extends Database {
             Connection connection = kept == null ? source.getConnection() : kept;
             boolean usable = false;
             try {
-                T result = runOn(connection, mode, work);
+                // Twice as long after each failure, in case the server is only slow.
+                T result = runOn(
+                        connection, mode, (int) Math.min(Integer.MAX_VALUE, patienceMillis << failures.get()), work);
                 usable = true;
                 return result;
             } finally {
+                failures.set(usable ? 0 : Math.min(failures.get() + 1, DOUBLINGS_MAX));
                 idle.set(connection);
                 if (!usable || closed) {
                     release();
@@ -148,8 +175,8 @@ final class PostgresDatabase extends Database {
         }
 
         @Override
-        Database reserved() {
-            return this;
+        void expectAnswersWithin(Duration time) {
+            patienceMillis = time.toMillis();
         }
 
         @Override

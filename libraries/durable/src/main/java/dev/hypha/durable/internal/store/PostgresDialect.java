@@ -43,6 +43,7 @@ final class PostgresDialect extends Dialect {
                 Map.entry("texts", "unnest(?::text[]) AS given (value)"),
                 Map.entry("among", "= ANY(ARRAY("),
                 Map.entry("end", "))"),
+                Map.entry("position", "strpos"),
                 Map.entry("lock", "FOR UPDATE"),
                 Map.entry("skip", "FOR UPDATE SKIP LOCKED"),
                 // A subquery is evaluated once, when the first row needs it, and so after the rows were locked.
@@ -94,7 +95,7 @@ final class PostgresDialect extends Dialect {
     List<Claim> claim(Sql sql, Claims.Wish wish) throws SQLException {
         return sql.query(
                 "WITH q AS (" + CLAIM + wish.condition() + """
-                     RETURNING seq, token, attempt, lane, checkpoint, period, due),
+                     RETURNING seq, token, attempt, lane, checkpoint, cancel, period, due),
                     counted AS (INSERT INTO $starts (lane, expires) SELECT lane, {now} + period FROM q WHERE period > 0)
                     SELECT
                     """ + CLAIMED + """

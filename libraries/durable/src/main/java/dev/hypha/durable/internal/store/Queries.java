@@ -6,7 +6,10 @@ import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Names;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -64,8 +68,28 @@ public final class Queries {
 
     /// Those of some calls that have not ended.
     public List<Long> unfinished(List<Long> seqs) {
-        return database.read(sql -> sql.query(
-                "SELECT seq FROM $queue WHERE seq {in} AND state <> 'dead'", row -> row.getLong(1), Sql.array(seqs)));
+        return database.read(sql -> unfinished(sql, Sql.array(seqs)));
+    }
+
+    static List<Long> unfinished(Sql sql, long[] seqs) throws SQLException {
+        return sql.query("SELECT seq FROM $queue WHERE seq {in} AND state <> 'dead'", row -> row.getLong(1), seqs);
+    }
+
+    /// A call and those above it, the outermost first. Above a compensation is the call that it undoes.
+    public List<CallRow> ancestry(long seq) {
+        List<CallRow> rows = new ArrayList<>();
+        for (Optional<CallRow> next = numbered(seq); next.isPresent(); ) {
+            rows.addFirst(next.get());
+            OptionalLong undone = Names.compensatedBy(next.get().id());
+            next = undone.isPresent()
+                    ? numbered(undone.getAsLong())
+                    : next.get().parent().flatMap(this::row);
+        }
+        return rows;
+    }
+
+    private Optional<CallRow> numbered(long seq) {
+        return database.read(sql -> sql.first(CallRow.SELECT + "c.seq = ?", CallRow::read, seq));
     }
 
     /// The calls of a query, the newest first. Each kind of query reads the table that has the fewest candidates.
@@ -123,7 +147,8 @@ public final class Queries {
                 """
                 SELECT name, kind, expires, CASE WHEN value IS NULL THEN 0 ELSE 1 END AS received,
                     CASE WHEN value IS NOT NULL OR expires <= {now} THEN 1 ELSE 0 END AS done
-                FROM $waits WHERE seq = ? ORDER BY done, expires DESC, name LIMIT ?
+                FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first')
+                ORDER BY done, expires DESC, name LIMIT ?
                 """,
                 row -> new DurableOperator.Wait(
                         row.getString("name"),
@@ -157,6 +182,13 @@ public final class Queries {
         } catch (IllegalArgumentException e) {
             return Set.of(); // they only explain why calls wait
         }
+    }
+
+    public boolean hasRecentCallOf(String function) {
+        return database.read(sql -> sql.exists(
+                "SELECT 1 FROM (SELECT function_name FROM $calls ORDER BY seq DESC LIMIT 10000) recent"
+                        + " WHERE function_name = ? LIMIT 1",
+                function));
     }
 
     public List<String> paused() {

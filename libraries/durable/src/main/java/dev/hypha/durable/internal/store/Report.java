@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.Wake;
 import java.util.OptionalLong;
 
 /// How a run has ended, as its worker reports it.
@@ -23,4 +24,13 @@ public sealed interface Report {
     ///
     /// @param started false if the function certainly has not run
     record HandedBack(RunId run, boolean started) implements Report {}
+
+    /// The parent has left memory while it waited.
+    ///
+    /// @param waiting the column of [Wake]
+    /// @param deadline when its `within` ends, if later runs of this attempt must keep that time
+    record Parked(RunId run, String waiting, OptionalLong deadline) implements Report {}
+
+    /// The worker's code does not fit what is stored, so the call waits for other code.
+    record Blocked(RunId run, Failure why) implements Report {}
 }

@@ -3,6 +3,7 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
@@ -44,11 +45,9 @@ public final class Schedules {
 
     /// Stores a schedule. With the same times it keeps its next occurrence, also one that it has missed.
     public void define(String name, Cron cron, EncodedCall call, List<String> callers) {
-        var _ = database.run(
-                Database.Mode.TRANSACTION,
-                true,
-                sql -> sql.update(
-                        """
+        var _ = database.run(Database.Mode.TRANSACTION, true, sql -> {
+            sql.update(
+                    """
                 INSERT INTO $schedules (name, expression, zone, function_name, definition, callers, due)
                 VALUES (?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (name) DO UPDATE SET expression = excluded.expression, zone = excluded.zone,
@@ -56,13 +55,39 @@ public final class Schedules {
                     due = CASE WHEN $schedules.expression = excluded.expression AND $schedules.zone = excluded.zone
                         THEN $schedules.due ELSE excluded.due END
                 """,
-                        name,
-                        cron.expression(),
-                        cron.zone().getId(),
-                        call.kind().function(),
-                        Json.write(call),
-                        Origin.writeCallers(callers),
-                        cron.next(Instant.ofEpochMilli(sql.now())).toEpochMilli()));
+                    name,
+                    cron.expression(),
+                    cron.zone().getId(),
+                    call.kind().function(),
+                    Json.write(call),
+                    Origin.writeCallers(callers),
+                    cron.next(Instant.ofEpochMilli(sql.now())).toEpochMilli());
+            return replaceUnstarted(sql, name, call, callers);
+        });
+    }
+
+    /// An occurrence whose function is gone would keep the schedule from ever running again.
+    private static int replaceUnstarted(Sql sql, String name, EncodedCall call, List<String> callers)
+            throws SQLException {
+        CallKind kind = call.kind();
+        long[] unstarted = sql.longs("""
+                UPDATE $queue SET queue = ? WHERE seq = (SELECT last_seq FROM $schedules WHERE name = ?)
+                    AND runs = 0 AND steps = 0 AND state = 'ready' RETURNING seq
+                """, kind.queue(), name);
+        return sql.update(
+                """
+                UPDATE $calls SET function_id = ?, function_name = ?, priority = ?, placement = ?, unit = ?,
+                    options = ?, arguments = ?, callers = ? WHERE seq {in}
+                """,
+                kind.functionId(),
+                kind.function(),
+                kind.priority(),
+                kind.placement(),
+                kind.unit(),
+                call.options(),
+                call.arguments(),
+                Origin.writeCallers(callers),
+                unstarted);
     }
 
     public boolean remove(String name) {

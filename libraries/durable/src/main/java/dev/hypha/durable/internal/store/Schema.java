@@ -3,12 +3,15 @@ package dev.hypha.durable.internal.store;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Errors;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Creates the tables, and brings those of an earlier version up to date. Times are milliseconds since 1970.
-final class Schema {
+public final class Schema {
     /// The script at index `n` leads from version `n` to the next one. A released script never changes.
     static final List<String> SCRIPTS = List.of("""
             CREATE TABLE $meta (version integer NOT NULL, store_id text NOT NULL, clock_offset bigint NOT NULL);
@@ -127,6 +130,46 @@ final class Schema {
             throw Errors.otherStore(
                     database + " contains the store " + header.storeId() + ", but this node uses " + storeId);
         }
+    }
+
+    /// Refuses a user who could take a lease, but would never run a call.
+    static void checkRights(Sql sql) throws SQLException {
+        if (sql.dialect() instanceof PostgresDialect) {
+            List<String> lacking = sql.texts("""
+                    SELECT 'USAGE on the sequence $tokens' WHERE NOT has_sequence_privilege('$tokens', 'USAGE, UPDATE')
+                    UNION ALL SELECT verb || ' on ' || name
+                    FROM (VALUES ('UPDATE', '$queue'), ('DELETE', '$queue'), ('INSERT', '$outcomes')) needs (verb, name)
+                    WHERE NOT has_table_privilege(name, verb)
+                    """);
+            if (!lacking.isEmpty()) {
+                throw new SQLException("it lacks " + String.join(", ", lacking), "42501");
+            }
+        }
+    }
+
+    /// What Hypha would run in an empty PostgreSQL, as a script that changes nothing the second time.
+    ///
+    /// @param roles those that get the rights of a worker
+    public static String script(List<String> roles) {
+        String all =
+                PostgresDialect.INSTANCE.expand(String.join(";\n", SCRIPTS)).strip();
+        List<String> lines =
+                new ArrayList<>(List.of(all.replaceAll("CREATE (TABLE|INDEX|SEQUENCE)", "$0 IF NOT EXISTS")));
+        Stream.of("meta", "notices", "pokes", "starts")
+                .forEach(table -> lines.add("ALTER TABLE hypha_durable_" + table + " REPLICA IDENTITY FULL"));
+        lines.add(PostgresDialect.INSTANCE.expand("""
+                INSERT INTO $meta SELECT {version}, md5(random()::text || clock_timestamp())::uuid, 0
+                    WHERE NOT EXISTS (SELECT 1 FROM $meta)"""));
+        for (String role : roles) {
+            String quoted = '"' + role.replace("\"", "\"\"") + '"';
+            Pattern.compile("CREATE TABLE (\\w+)")
+                    .matcher(all)
+                    .results()
+                    .forEach(table ->
+                            lines.add("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table.group(1) + " TO " + quoted));
+            lines.add("GRANT USAGE ON SEQUENCE hypha_durable_tokens TO " + quoted);
+        }
+        return String.join(";\n", lines) + ";\n";
     }
 
     private static void checkVersion(Header header, String database) {

@@ -35,7 +35,7 @@ final class SqlErrors {
         return state(e).equals("23505");
     }
 
-    private static boolean isReadOnly(SQLException e) {
+    static boolean isReadOnly(SQLException e) {
         return state(e).equals("25006") || sqliteCode(e) == SQLITE_READONLY;
     }
 
@@ -44,7 +44,7 @@ final class SqlErrors {
     }
 
     static DurableException of(String database, SQLException e) {
-        // Only the first line, and no cause: the rest may contain the values of a row.
+        // Only the first line, also in the cause: the rest may contain the values of a row.
         Throwable root = e instanceof SQLTransientConnectionException && e.getCause() != null ? e.getCause() : e;
         String said = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         if (sqliteCode(e) == SQLITE_CORRUPT || sqliteCode(e) == SQLITE_NOTADB) {
@@ -57,15 +57,29 @@ final class SqlErrors {
             remedy = "is full; make room there";
         } else if (state(e).equals("55000") && said.contains("hypha_durable_")) {
             remedy = "publishes a table without a key; let its owner run ALTER TABLE ... REPLICA IDENTITY FULL";
-        } else if (isBusy(e)) {
+        } else if (isConflict(e)) {
+            remedy =
+                    "has rolled the transaction back, because it conflicts with another; run the whole transaction again";
+        } else if (state(e).equals("57014")) {
+            remedy =
+                    "has ended a slow statement; look for a long transaction that has submitted, signalled or cancelled the same call";
+        } else if (state(e).equals("42501")) {
+            remedy = "refuses the user a right; let the owner run what 'hypha durable schema --grant USER' prints";
+        } else if (Set.of("26000", "42P05").contains(state(e))) {
+            remedy = "is behind a pooler that mixes up prepared statements; add prepareThreshold=0 to its URL";
+        } else if (e instanceof SQLTransientConnectionException && e.getCause() == null) {
+            remedy =
+                    "has given no connection in time; see that it can be reached, and that nothing holds its whole pool";
+        } else if (isBusy(e) || state(e).equals("55P03")) {
             remedy = "is locked by another transaction; keep those short";
-        } else if (state(e).startsWith("28")
-                || Set.of("42501", "3D000", "3F000").contains(state(e))) {
+        } else if (state(e).startsWith("28") || Set.of("3D000", "3F000").contains(state(e))) {
             remedy = "refuses the user, the password, the database or a right in it";
         } else {
             remedy = "cannot be used; see that it runs and can be reached";
         }
-        return Errors.unavailable(database + " " + remedy + " (" + said + ")");
+        DurableException failure = Errors.unavailable(database + " " + remedy + " (" + said + ")");
+        failure.initCause(new SQLException(said, e.getSQLState()));
+        return failure;
     }
 
     private static String state(SQLException e) {

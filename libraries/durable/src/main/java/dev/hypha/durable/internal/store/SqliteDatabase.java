@@ -126,11 +126,6 @@ final class SqliteDatabase extends Database {
     }
 
     @Override
-    Database reserved() {
-        return this;
-    }
-
-    @Override
     public void close() {
         for (Guarded each : List.of(reader, writer)) {
             each.lock().lock();

@@ -21,6 +21,7 @@ final class SqliteDialect extends Dialect {
                 Map.entry("texts", "json_each(?) AS given"),
                 Map.entry("among", "IN ("),
                 Map.entry("end", ")"),
+                Map.entry("position", "instr"),
                 Map.entry("lock", ""),
                 Map.entry("skip", ""),
                 Map.entry("next token", "(SELECT COALESCE(max(last), 0) + 1 FROM $tokens)"),

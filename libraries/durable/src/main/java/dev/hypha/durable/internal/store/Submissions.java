@@ -2,7 +2,6 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.durable.internal.data.EncodedCall;
 import dev.hypha.durable.internal.data.NewCall;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,17 +22,10 @@ public final class Submissions {
         this.storeId = storeId;
     }
 
-    /// Stores a call unless its id is known, and commits.
+    /// Stores a call unless its id is known.
     public Stored submit(NewCall call) {
         return database.run(
                 Database.Mode.INSERT, true, sql -> insert(sql, call, OptionalLong.empty(), storeId, database.name()));
-    }
-
-    /// Stores a call on the application's connection.
-    ///
-    /// @param storeId the store that the connection must lead to
-    public static Stored submit(Connection connection, NewCall call, String storeId) {
-        return Joined.run(connection, true, sql -> insert(sql, call, OptionalLong.empty(), storeId, Joined.NAME));
     }
 
     static Stored insert(Sql sql, NewCall call, OptionalLong parent, String storeId, String database)
@@ -75,7 +67,7 @@ public final class Submissions {
         if (known.isPresent()) {
             return known;
         }
-        return database.run(Database.Mode.TRANSACTION, true, sql -> {
+        return database.run(Database.Mode.BRIEF_TRANSACTION, true, sql -> {
             // This also locks the parent's row, so that a cancellation either sees the step or prevents it.
             int current = sql.update("""
                     UPDATE $queue SET steps = 1, crashes = 0, lost = ''

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.Millis;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,6 +14,7 @@ import java.util.Set;
 /// first, so that an idle store is not written.
 public final class Upkeep {
     private static final int BATCH = 200;
+    private static final int PAGE = 2_000;
     private static final int DELETE_BATCH = 1_000;
 
     /// Jumps through the index, because one worker may have thousands of sleeping calls.
@@ -54,10 +56,7 @@ public final class Upkeep {
 
     private static int recover(Sql sql, long owner) throws SQLException {
         long[] seqs = sql.longs("SELECT seq FROM $queue WHERE owner = ? LIMIT ? {skip}", owner, BATCH);
-        Set<Long> waited = new Endings(sql)
-                .handBackRepeatable(LiveRow.lockAll(sql, seqs).stream()
-                        .filter(LiveRow::waiting)
-                        .toList());
+        Set<Long> waited = new Endings(sql).park(LiveRow.lockAll(sql, seqs), LiveRow::waiting);
         for (long seq : seqs) {
             if (waited.contains(seq)) {
                 continue;
@@ -101,14 +100,14 @@ public final class Upkeep {
     /// @return their number
     public int forget(Duration retention) {
         String old = "SELECT seq FROM $outcomes WHERE step = 0 AND state <> 'FAILED' AND ended <= {now} - ?"
-                + " ORDER BY ended LIMIT ? ";
+                + " AND CAST(seq AS text) NOT IN (SELECT name FROM $waits WHERE seq = 0)" + " ORDER BY ended LIMIT ? ";
         long millis = Millis.of(retention);
         if (!database.read(sql -> sql.exists(old, millis, 1))) {
             return 0;
         }
         return database.transaction(sql -> {
             long[] seqs = sql.longs(old + "{skip}", millis, DELETE_BATCH);
-            Orders.deleteTrees(sql, seqs);
+            Orders.deleteTrees(sql, Answers.keepForSubmitters(sql, seqs));
             return seqs.length;
         });
     }
@@ -116,7 +115,22 @@ public final class Upkeep {
     /// Deletes starts that no rate counts any more, and notices that no run will take: a later run reads all anyway.
     public void tidy() {
         deleteIfAny("$starts WHERE expires <= {now}");
-        deleteIfAny("$notices WHERE (SELECT 1 FROM $queue WHERE seq = $notices.seq AND state = 'running') IS NULL");
+        deleteIfAny("$notices WHERE (SELECT 1 FROM $queue WHERE seq = $notices.seq"
+                + " AND (state = 'running' OR waiting IS NOT NULL)) IS NULL");
+    }
+
+    /// Whether a worker runs that neither wakes parked parents nor begins compensations.
+    public boolean hasEarlierRelease() {
+        String mark = "[" + Leases.WAKES_PARENTS;
+        return database.read(sql -> sql.exists(
+                "SELECT 1 FROM $leases WHERE substr(functions, 1, 3) NOT IN (?, ?)", mark + ",", mark + "]"));
+    }
+
+    /// The last number of the page of a table that follows a number; empty for the last page.
+    static OptionalLong endOfPage(Sql sql, String table, long after) throws SQLException {
+        return Arrays.stream(sql.longs(
+                        "SELECT seq FROM " + table + " WHERE seq > ? ORDER BY seq LIMIT 1 OFFSET ?", after, PAGE))
+                .findFirst();
     }
 
     private void deleteIfAny(String rows) {

@@ -1,87 +1,150 @@
 package dev.hypha.durable.internal.store;
 
-import dev.hypha.durable.CallState;
-import dev.hypha.durable.internal.data.Errors;
-import java.sql.Connection;
+import dev.hypha.durable.Event;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Millis;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/// The sleeps and signals of calls. A signal's row is made by whoever comes first, the sender or the call. It gets a
-/// value or is closed, never both, so every run reads the same answer.
+/// The waits of calls. A signal's row is made by whoever comes first, the [sender][Inbox] or the call. It gets a value
 public final class Waits {
+    /// The name of the deadline of `Call.within`.
+    private static final String WITHIN = "within";
+
+    private static final long LOCKED_MILLIS_MIN = 250;
+    private static final long LOCKED_MILLIS_MAX = 10_000;
+
     private final Database database;
 
-    /// What a call waits for.
-    ///
-    /// @param signal false for a sleep
-    public record Key(RunId run, boolean signal, String name) {
-        String kind() {
-            return signal ? "signal" : "sleep";
-        }
+    /// The kinds of waits. They are stored in lower case.
+    public enum Kind {
+        SLEEP,
+        SIGNAL,
+        /// For the first of several events. Its value names that event.
+        FIRST,
+        /// The time limit of a wait for a call, for one attempt.
+        DEADLINE
     }
+
+    /// What has happened to the value of a signal. It is stored in lower case.
+    public enum State {
+        OPEN,
+        /// The time has passed without one.
+        OVER,
+        /// The call has got it.
+        READ,
+        /// The call has got an exception instead. While it is a dead letter, another value may replace this one.
+        UNREADABLE,
+        /// It looks misspelt, and blocks the call until it is replaced.
+        DOUBTED,
+        /// It was doubted, and sent again.
+        CONFIRMED
+    }
+
+    /// What a call waits for.
+    public record Key(RunId run, Kind kind, String name) {}
 
     /// The state of a wait.
     ///
-    /// @param expires when it ends, by the store's clock
+    /// @param expires when it ends, by the store's clock; or when to look again, while a sender's transaction is
+    ///     open
     /// @param value the JSON of the signal
-    /// @param over whether its time has passed without a value, for good
-    public record Wait(long expires, Optional<String> value, boolean over) {}
+    public record Wait(long expires, Optional<String> value, State state) {
+        /// Whether its time has passed without a value, for good.
+        public boolean over() {
+            return value.isEmpty() && state == State.OVER;
+        }
+    }
 
-    private record Found(OptionalLong expires, Optional<String> value, String state, long now) {}
-
-    /// The call that gets a signal.
-    ///
-    /// @param outcome its state, if it has ended
-    public record Receiver(long seq, String function, Optional<String> outcome) {}
+    private record Found(OptionalLong expires, Optional<String> value, State state, long now) {
+        boolean isOpen() {
+            return value.isEmpty() && state != State.OVER;
+        }
+    }
 
     Waits(Database database) {
         this.database = database;
     }
 
-    /// Reads a wait. It begins if it is new, and is closed if its time has passed.
-    ///
-    /// @return empty if a write was needed, and this is not the current run
-    public Optional<Wait> check(Key key, long millis) {
-        Optional<Found> found = read(key);
-        if (found.isEmpty()
-                || (found.get().expires().isEmpty() && found.get().value().isEmpty())) {
-            found = write(key, """
-                    INSERT INTO $waits (expires, kind, name, seq)
-                    SELECT {now} + ?, ?, ?, seq FROM $queue WHERE seq = ? AND token = ? AND state = 'running'
-                    ON CONFLICT (seq, kind, name) DO UPDATE SET expires = COALESCE($waits.expires, excluded.expires)
-                    """, millis);
-        }
-        if (found.isEmpty() || found.get().value().isPresent()) {
-            return found.map(it -> new Wait(it.now(), it.value(), false));
-        }
-        OptionalLong expires = found.get().expires();
-        if (expires.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean over = found.get().state().equals("over")
-                || expires.getAsLong() <= found.get().now();
-        if (over && key.signal() && found.get().state().equals("open")) {
-            // A signal that began in time may commit just now, and then wins.
-            return write(key, """
-                    UPDATE $waits SET state = 'over' WHERE expires <= ? AND kind = ? AND name = ? AND value IS NULL
-                        AND seq = (SELECT seq FROM $queue WHERE seq = ? AND token = ? AND state = 'running')
-                    """, found.get().now())
-                    .filter(it -> it.value().isPresent() || it.state().equals("over"))
-                    .map(it -> new Wait(it.now(), it.value(), it.value().isEmpty()));
-        }
-        return Optional.of(new Wait(expires.getAsLong(), Optional.empty(), over));
+    static String stored(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    private Optional<Found> write(Key key, String statement, long time) {
-        var _ = database.single(sql -> sql.update(
-                statement,
-                time,
-                key.kind(),
-                key.name(),
-                key.run().seq(),
-                key.run().token()));
-        return read(key);
+    /// Reads a wait. It begins if it is new, and is closed if its time has passed.
+    ///
+    /// @param events what can give it a value, beside a signal of its own name
+    /// @return empty if a write was needed, and this is not the current run
+    public Optional<Wait> check(Key key, long millis, List<Event> events) {
+        Optional<Found> found = read(key);
+        if (found.isEmpty() || (found.get().expires().isEmpty() && found.get().isOpen())) {
+            begin(key, millis);
+            found = read(key).filter(it -> it.expires().isPresent() || !it.isOpen());
+        }
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        long now = found.get().now();
+        long expires = found.get().expires().orElse(now);
+        if (key.kind() == Kind.SLEEP || key.kind() == Kind.DEADLINE) {
+            return Optional.of(new Wait(expires, Optional.empty(), expires <= now ? State.OVER : State.OPEN));
+        }
+        if (found.get().isOpen() && (expires <= now || !events.isEmpty())) {
+            if (!database.briefly(sql -> decide(sql, key, events, expires, now))) {
+                return Optional.empty();
+            }
+            found = read(key);
+        }
+        long next =
+                expires > now ? expires : now + Math.clamp((now - expires) / 2, LOCKED_MILLIS_MIN, LOCKED_MILLIS_MAX);
+        return found.map(it -> new Wait(next, it.value(), it.state()));
+    }
+
+    /// The second row is for the timeline.
+    private void begin(Key key, long millis) {
+        String kind = stored(key.kind());
+        var _ = database.run(
+                Database.Mode.BRIEF_SINGLE,
+                true,
+                sql -> sql.update(
+                        """
+                INSERT INTO $waits (seq, kind, name, expires) SELECT seq, kind, ?, {now} + millis
+                FROM $queue, (SELECT ? AS kind, ? AS millis UNION ALL SELECT ?, 0 WHERE ? = 1) added WHERE {run}
+                ON CONFLICT (seq, kind, name) DO UPDATE SET expires = COALESCE($waits.expires, excluded.expires)
+                """,
+                        key.name(),
+                        kind,
+                        millis,
+                        kind + " began",
+                        key.kind() != Kind.DEADLINE,
+                        key.run().seq(),
+                        key.run().token()));
+    }
+
+    /// Gives an open wait its first event, or closes it. A sender that has locked it began in time, and may win.
+    private static boolean decide(Sql sql, Key key, List<Event> events, long expires, long now) throws SQLException {
+        long seq = key.run().seq();
+        if (!sql.exists("SELECT 1 FROM $queue WHERE {run}", seq, key.run().token())) {
+            return false;
+        }
+        String row = "seq = ? AND kind = ? AND name = ? AND value IS NULL AND state = 'open'";
+        if (sql.exists("SELECT 1 FROM $waits WHERE " + row + " {skip}", seq, stored(key.kind()), key.name())) {
+            Optional<String> value = events.isEmpty()
+                    ? Optional.empty()
+                    : key.kind() == Kind.FIRST
+                            ? Inbox.first(sql, seq, events, expires).map(Json::write)
+                            : Inbox.take(sql, seq, events.getFirst().name(), expires);
+            if (value.isPresent()) {
+                sql.update("UPDATE $waits SET value = ? WHERE " + row, value, seq, stored(key.kind()), key.name());
+                Inbox.noteArrival(sql, seq, key.kind(), key.name());
+            } else if (expires <= now) {
+                sql.update("UPDATE $waits SET state = 'over' WHERE " + row, seq, stored(key.kind()), key.name());
+            }
+        }
+        return true;
     }
 
     private Optional<Found> read(Key key) {
@@ -90,73 +153,53 @@ public final class Waits {
                 row -> new Found(
                         Sql.optionalLong(row, "expires"),
                         Sql.optional(row, "value"),
-                        row.getString("state"),
+                        stateNamed(row.getString("state")),
                         row.getLong("now")),
                 key.run().seq(),
-                key.kind(),
+                stored(key.kind()),
                 key.name()));
     }
 
-    /// Notes that the call cannot read a signal. While the call is a dead letter, another value may replace it.
-    public void markUnreadable(Key key) {
-        var _ = database.single(sql -> sql.update(
-                "UPDATE $waits SET state = 'unreadable' WHERE seq = ? AND kind = 'signal' AND name = ?",
-                key.run().seq(),
-                key.name()));
+    private static State stateNamed(String name) {
+        return Stream.of(State.values())
+                .filter(each -> stored(each).equals(name))
+                .findFirst()
+                .orElse(State.OPEN);
     }
 
-    /// Finds the call for a signal.
-    public Receiver receiver(String id) {
-        return database.read(sql -> receiver(sql, id));
-    }
-
-    private static Receiver receiver(Sql sql, String id) throws SQLException {
-        return sql.first(
-                        "SELECT seq, function_name, (SELECT state FROM $outcomes WHERE seq = c.seq) AS outcome"
-                                + " FROM $calls c WHERE id = ?",
-                        row -> new Receiver(row.getLong(1), row.getString(2), Sql.optional(row, "outcome")),
-                        id)
-                .orElseThrow(() -> Errors.unknown(id));
-    }
-
-    /// Returns whether this is the value that counts.
-    public boolean signal(Receiver to, String name, String json) {
-        return database.run(Database.Mode.TRANSACTION, true, sql -> signal(sql, to, name, json));
-    }
-
-    /// Finds the call for a signal on the application's connection.
+    /// Notes what the call has made of a signal.
     ///
-    /// @param storeId the store that the connection must lead to
-    public static Receiver receiver(Connection connection, String storeId, String id) {
-        return Joined.run(connection, true, sql -> {
-            Schema.check(sql, storeId, Joined.NAME);
-            return receiver(sql, id);
-        });
+    /// @return false if the signal has changed since it was read
+    public boolean mark(Key key, Wait read, State state) {
+        return read.state() == state
+                || database.run(
+                                Database.Mode.BRIEF_SINGLE,
+                                true,
+                                sql -> sql.update(
+                                        "UPDATE $waits SET state = ? WHERE seq = ? AND kind = 'signal' AND name = ? AND value = ? AND state IN (?, ?)",
+                                        stored(state),
+                                        key.run().seq(),
+                                        key.name(),
+                                        read.value(),
+                                        stored(read.state()),
+                                        stored(state)))
+                        > 0;
     }
 
-    /// Sends a signal on the application's connection.
-    public static boolean signal(Connection connection, Receiver to, String name, String json) {
-        return Joined.run(connection, false, sql -> signal(sql, to, name, json));
-    }
-
-    private static boolean signal(Sql sql, Receiver to, String name, String json) throws SQLException {
-        boolean isDeadLetter = to.outcome().equals(Optional.of(CallState.FAILED.name()));
-        if (to.outcome().isEmpty() || isDeadLetter) {
-            int stored = sql.update("""
-                    INSERT INTO $waits (seq, kind, name, value) VALUES (?, 'signal', ?, ?)
-                    ON CONFLICT (seq, kind, name) DO UPDATE SET value = excluded.value, state = 'open'
-                    WHERE ($waits.value IS NULL AND $waits.state = 'open' AND $waits.expires > {now})
-                        OR ($waits.state = 'unreadable' AND ? = 1)
-                    """, to.seq(), name, json, isDeadLetter);
-            if (stored > 0) {
-                sql.update("INSERT INTO $notices (seq) VALUES (?)", to.seq());
-                return true;
-            }
+    static void keepDeadline(Sql sql, long seq, OptionalLong deadline) throws SQLException {
+        if (deadline.isPresent()) {
+            sql.update(
+                    "INSERT INTO $waits (seq, kind, name, expires) VALUES (?, 'deadline', ?, ?) ON CONFLICT DO NOTHING",
+                    seq,
+                    WITHIN,
+                    deadline);
         }
-        return sql.exists(
-                "SELECT 1 FROM $waits WHERE seq = ? AND kind = 'signal' AND name = ? AND value = ?",
-                to.seq(),
-                name,
-                json);
+    }
+
+    /// When the `within` of a run ends that has left memory.
+    public long deadline(RunId run) {
+        return read(new Key(run, Kind.DEADLINE, WITHIN))
+                .map(it -> it.expires().orElse(Millis.MAX))
+                .orElse(Millis.MAX);
     }
 }

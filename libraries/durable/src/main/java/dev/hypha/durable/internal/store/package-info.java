@@ -1,6 +1,6 @@
 /// The tables of durable calls, in SQLite or PostgreSQL. Start at [dev.hypha.durable.internal.store.DurableStore].
 ///
-/// A call has a row in `calls` that never changes, and that makes its id unique. Until it has ended it has a row in
+/// A call has a row in `calls`, which makes its id unique. Until it has ended it has a row in
 /// `queue`, and afterwards one in `outcomes`. So the table that changes all the time contains only unfinished calls.
 ///
 /// The states of a row in `queue`:
@@ -9,10 +9,22 @@
 /// |---|---|
 /// | `delayed` | it has a limit, and joins the line of its key when it is due |
 /// | `held` | it is in that line |
-/// | `ready` | a worker may claim it when it is due |
+/// | `ready` | a worker may claim it when it is due; with `waiting`, it is a parked parent |
 /// | `alone` | like `ready`, but two workers have crashed with it; an `owner` is making room for it |
 /// | `running` | its `owner` runs it, and may write as long as the `token` is the same |
 /// | `dead` | it has failed and has an outcome, but still holds its ordered key |
+///
+/// The table `waits` has all else that belongs to a call. New kinds of rows need no migration, so releases can share a
+/// store, and an upgrade needs no right to change tables. A kind keeps its form; another form is a new kind.
+///
+/// | kind | name | owner |
+/// |---|---|---|
+/// | `sleep`, `signal`, `first`, `deadline` | that of the wait | `Waits` |
+/// | `KIND began`, `KIND came` | the same; `expires` is that moment | `Timelines` |
+/// | `message` | its topic and key | `Inbox` |
+/// | `answer`, `failure`, `submitter` | a question; the number of a step; that of a parent | `Answers` |
+/// | `watcher`, `blocked` | the number of a parent; that of a lease | `Parking` |
+/// | `compensation`, `final`, `stopping` | its name; none; the number of a parent | `Compensations` |
 @NullMarked
 package dev.hypha.durable.internal.store;
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Claimer {
     private static final int KINDS_MAX = 10_000;
     private static final int BATCH_MAX = 500;
+    private static final long LATE_COMMIT_MILLIS = 5_000;
 
     private final WorkerContext context;
     private final Runs runs;
@@ -40,6 +41,12 @@ final class Claimer {
 
     private Set<String> paused = Set.of();
     private long turns;
+
+    /// When the first call of each queue was due at the last look, less a margin for calls that commit late.
+    private final Map<Long, Long> dueSince = new HashMap<>();
+
+    private long reservedNanos;
+    private long othersUntilNanos = System.nanoTime();
     private @Nullable Reservation reservation;
     private @Nullable Run suspect;
 
@@ -131,7 +138,9 @@ final class Claimer {
     void update(Claims.Look look) {
         paused = look.paused();
         due.clear();
+        dueSince.clear();
         look.queues().forEach((queue, first) -> {
+            dueSince.put(queue, Math.min(first, look.now() - LATE_COMMIT_MILLIS));
             if (first <= look.now()) {
                 due.add(queue);
             }
@@ -142,7 +151,8 @@ final class Claimer {
 
     /// Tried before each claim, because during a batch that computes, the node has room only at that moment.
     private void reserveSuspect(DurableStore store, long lease) {
-        if (reservation != null || suspects.isEmpty() || isBusyWithSuspect()) {
+        boolean othersHaveTurn = !due.isEmpty() && System.nanoTime() - othersUntilNanos < 0;
+        if (reservation != null || suspect != null || suspects.isEmpty() || othersHaveTurn) {
             return;
         }
         for (var each : new TreeMap<>(suspects).entrySet()) {
@@ -152,14 +162,11 @@ final class Claimer {
             }
             suspects.remove(each.getKey());
             if (source.isPresent() && store.claims().reserve(lease, each.getKey())) {
+                reservedNanos = System.nanoTime();
                 reservation = new Reservation(lease, each.getKey(), source.get());
                 return;
             }
         }
-    }
-
-    private boolean isBusyWithSuspect() {
-        return suspect != null && suspect.hasSlot();
     }
 
     /// Whether the store should be asked again, because a call that ran alone has made room for the next.
@@ -167,6 +174,9 @@ final class Claimer {
         boolean ended = suspect != null && !suspect.hasSlot();
         if (ended) {
             suspect = null;
+            // The other calls get as much time as the suspect has cost them.
+            long now = System.nanoTime();
+            othersUntilNanos = now + Math.max(now - reservedNanos, Worker.POLL_NANOS);
         }
         return ended;
     }
@@ -219,7 +229,12 @@ final class Claimer {
         source.queue.lastTurn = ++turns;
         int started = 0;
         try {
-            for (Claim claim : store.claims().claim(as(lease, source), source.queue.number, slots)) {
+            for (Claim claim : store.claims()
+                    .claim(
+                            as(lease, source),
+                            source.queue.number,
+                            dueSince.getOrDefault(source.queue.number, 0L),
+                            slots)) {
                 Run run = new Run(runs, source.queue.number, claim, source.code, 1);
                 started++;
                 start(run, lease);

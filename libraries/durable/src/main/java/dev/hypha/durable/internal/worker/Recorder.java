@@ -1,12 +1,13 @@
 package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Failure;
+import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Reports;
-import dev.hypha.durable.internal.store.RunId;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,8 @@ final class Recorder {
     private final WorkerContext context;
     private final Runs runs;
     private final List<Runs.Ended> batch = new ArrayList<>();
+    private final List<Runs.Ended> postponed = new ArrayList<>();
+    private final Map<String, TroubleLog> blocked = new HashMap<>();
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
     /// What follows from the reports.
@@ -58,12 +61,21 @@ final class Recorder {
             if (reports.stream()
                     .anyMatch(each -> each instanceof Report.Retried || each instanceof Report.HandedBack)) {
                 requeued = true;
+            }
+            if (batch.stream()
+                    .anyMatch(each ->
+                            each.run().checkpointHash().isPresent() && !(each.report() instanceof Report.Succeeded))) {
                 recordNotes(store); // the next run needs the last checkpoint
             }
-            Set<RunId> accepted = store.reports().record(reports);
+            Reports.Recorded recorded = store.reports().record(reports);
+            requeued |= !recorded.madeWork().isEmpty();
             Map<String, List<Long>> byOrigin = new HashMap<>();
             for (Runs.Ended each : batch) {
                 Claim claim = each.run().claim();
+                if (recorded.postponed().contains(claim.run())) {
+                    postponed.add(each);
+                    continue;
+                }
                 runs.remove(each.run());
                 if (claim.lane().isPresent()) {
                     freedKeys.add(each.run().queue());
@@ -73,7 +85,7 @@ final class Recorder {
                 } else {
                     ran.add(each.run().queue());
                 }
-                count(each, accepted.contains(claim.run()));
+                count(store, each, recorded.accepted().contains(claim.run()));
                 if (each.report() instanceof Report.Succeeded || each.report() instanceof Report.Failed) {
                     byOrigin.computeIfAbsent(claim.origin(), _ -> new ArrayList<>())
                             .add(claim.run().seq());
@@ -83,6 +95,17 @@ final class Recorder {
             byOrigin.forEach(context.cluster()::ended);
         }
         return new Effects(freedKeys, requeued, ran, notStarted);
+    }
+
+    /// Lets the next turn record the reports whose rows are no longer locked.
+    void retryPostponed(DurableStore store) {
+        if (!postponed.isEmpty()) {
+            Map<Long, Runs.Ended> free = new HashMap<>();
+            postponed.forEach(each -> free.put(each.run().runId().seq(), each));
+            free.keySet().removeAll(store.reports().locked(List.copyOf(free.keySet())));
+            postponed.removeAll(Set.copyOf(free.values()));
+            free.values().forEach(each -> runs.ended(each.run(), each.report()));
+        }
     }
 
     private boolean fillBatch() {
@@ -103,7 +126,7 @@ final class Recorder {
         return !batch.isEmpty();
     }
 
-    private void count(Runs.Ended ended, boolean accepted) {
+    private void count(DurableStore store, Runs.Ended ended, boolean accepted) {
         String outcome = !accepted
                 ? "refused"
                 : switch (ended.report()) {
@@ -111,16 +134,43 @@ final class Recorder {
                     case Report.Failed it -> it.failure() instanceof Failure.Cancelled ? "cancelled" : "failed";
                     case Report.Retried _ -> "retried";
                     case Report.HandedBack _ -> "handed_back";
+                    case Report.Parked _ -> runs.isRetired() ? "handed_back" : "parked";
+                    case Report.Blocked _ -> "blocked";
                 };
         counts.merge(outcome, 1L, Long::sum);
+        Claim claim = ended.run().claim();
+        String function = claim.call().kind().function();
         if (outcome.equals("failed") && ended.report() instanceof Report.Failed it) {
-            Claim claim = ended.run().claim();
             LOG.warn(
-                    "HYP-DUR-018 the durable call '{}' of {} has failed for good: {} {}. See 'hypha durable describe'",
+                    "HYP-DUR-018 the durable call '{}' of {}{} has failed for good: {} {}. {}See 'hypha durable describe'",
                     claim.id(),
-                    claim.call().kind().function(),
+                    function,
+                    rootOf(store, claim),
                     it.failure().code(),
-                    it.failure().message());
+                    it.failure().message(),
+                    it.failure() instanceof Failure.Threw threw
+                                    && threw.thrown().isOrWasCausedBy("java.sql.SQLTransientConnectionException")
+                            ? "If more calls run than the pool serves, set durable.fit-to-pool. "
+                            : "");
+        } else if (accepted && ended.report() instanceof Report.Blocked it) {
+            blocked.computeIfAbsent(function, _ -> new TroubleLog(context.node()))
+                    .warn(it.why().code() + " the durable call '" + claim.id() + "' of " + function
+                            + " cannot go on with the code of node " + context.node() + ": "
+                            + it.why().message());
+        }
+    }
+
+    /// The id of a step has only a number, by which nobody knows the order.
+    private static String rootOf(DurableStore store, Claim claim) {
+        try {
+            return !Names.isStep(claim.id()) && Names.compensatedBy(claim.id()).isEmpty()
+                    ? ""
+                    : store.queries().ancestry(claim.run().seq()).stream()
+                            .findFirst()
+                            .map(root -> ", which belongs to '" + root.id() + "',")
+                            .orElse("");
+        } catch (DurableException e) {
+            return "";
         }
     }
 
@@ -147,13 +197,20 @@ final class Recorder {
         if (notes.isEmpty()) {
             return;
         }
+        Set<Long> locked;
         try {
-            store.reports().note(List.copyOf(notes.values()));
+            locked = store.reports().note(List.copyOf(notes.values()));
         } catch (RuntimeException | Error e) {
             runs.changed().addAll(notes.keySet());
             throw e;
         }
-        notes.forEach(Run::noted);
+        notes.forEach((run, note) -> {
+            if (locked.contains(note.run().seq())) {
+                runs.changed().add(run);
+            } else {
+                run.noted(note);
+            }
+        });
         notes.clear();
     }
 }

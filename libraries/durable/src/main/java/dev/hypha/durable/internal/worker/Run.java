@@ -3,17 +3,16 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Outcome;
-import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.core.internal.hosting.InterruptibleCall;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.Errors;
-import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Origin;
-import dev.hypha.durable.internal.data.Results;
 import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.Reports;
@@ -31,7 +30,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a claimed call: its slot, how it is stopped, and what its end means. Thread safe.
+/// One run of a claimed call: its slot, its waits, and how it is stopped. Thread safe.
 public final class Run implements StoredRun {
     private final Runs runs;
     private final long queue;
@@ -46,7 +45,7 @@ public final class Run implements StoredRun {
 
     private volatile @Nullable Control control;
     private volatile Stop stop = Stop.NONE;
-    private volatile boolean checkpointed;
+    private volatile Optional<Integer> checkpointHash = Optional.empty();
 
     // Guarded by this.
     private int slots;
@@ -55,12 +54,17 @@ public final class Run implements StoredRun {
     private final List<String> waits = new ArrayList<>(0);
     private Optional<String> notedWait = Optional.empty();
     private Optional<CheckedBytes> newCheckpoint = Optional.empty();
-    private @Nullable Steps steps;
+    private @Nullable Parent parent;
+
+    /// The report that was chosen when the run was stopped, whatever its function does then.
+    private Optional<Report> decided = Optional.empty();
 
     private enum Stop {
         NONE,
         CANCEL,
-        HAND_BACK
+        HAND_BACK,
+        /// The function is unwound with a [Suspension].
+        SUSPEND
     }
 
     /// Blocks.
@@ -90,21 +94,29 @@ public final class Run implements StoredRun {
         return claim.run();
     }
 
-    boolean isRepeatable() {
+    public boolean isRepeatable() {
         return function.traits().idempotent();
     }
 
     /// The steps, sleeps and signals of this run.
-    public synchronized Steps steps() {
-        if (steps == null) {
-            steps = new Steps(this, runs);
+    public synchronized Parent parent() {
+        if (parent == null) {
+            parent = new Parent(this, runs);
         }
-        return steps;
+        return parent;
     }
 
-    /// Warns if a step needs what this run holds.
-    public void checkNeedsOf(Call<?> step) {
-        runs.stepNeeds().check(Objects.requireNonNull(call), step);
+    public WorkerContext context() {
+        return runs.context();
+    }
+
+    /// The call of a run that has started.
+    Call<?> call() {
+        return Objects.requireNonNull(call);
+    }
+
+    Optional<Integer> checkpointHash() {
+        return checkpointHash;
     }
 
     // ---- starting
@@ -115,7 +127,11 @@ public final class Run implements StoredRun {
         try {
             decoded = decode();
         } catch (DurableException e) {
-            end(new Report.Failed(runId(), StoredFailure.of(e, false), OptionalLong.empty()));
+            Failure failure = StoredFailure.of(e, false);
+            end(
+                    e.code().equals(Errors.UNREADABLE)
+                            ? new Report.Blocked(runId(), failure)
+                            : new Report.Failed(runId(), failure, OptionalLong.empty()));
             return;
         } catch (RuntimeException | Error e) {
             Failure failure =
@@ -143,7 +159,7 @@ public final class Run implements StoredRun {
         callers =
                 Origin.readCallers(claim.callers()).stream().map(Identity::new).toList();
         restored = claim.checkpoint().map(bytes -> bytes.content("the checkpoint"));
-        checkpointed = restored.isPresent();
+        checkpointHash = claim.checkpoint().map(CheckedBytes::hashCode);
         Call<?> stored = claim.call().read(function, runs.context().host().valuesOf(function));
         Call<?> read = version.isPresent() ? stored.in(version.get()) : stored;
         call = read.name().isPresent() ? read : read.named(claim.id().isBlank() ? "durable" : claim.id());
@@ -173,12 +189,37 @@ public final class Run implements StoredRun {
     // ---- stopping
 
     void cancel() {
-        request(Stop.CANCEL);
+        request(Stop.CANCEL, Optional.empty());
     }
 
     /// Stops the run, so that another one can take its place.
     void handBack() {
-        request(Stop.HAND_BACK);
+        request(
+                Stop.HAND_BACK,
+                currentWait()
+                        .filter(_ -> isRepeatable())
+                        .map(wait -> new Report.Parked(runId(), wait, OptionalLong.empty())));
+    }
+
+    void suspend(Report report) {
+        request(Stop.SUSPEND, Optional.of(report));
+    }
+
+    /// Lets a parent leave memory, if it still waits, and for nothing but the store.
+    void park(OptionalLong deadline) {
+        currentWait()
+                .filter(wait -> !wait.equals(Wake.reasonIn(wait)))
+                .ifPresent(wait -> suspend(new Report.Parked(runId(), wait, deadline)));
+    }
+
+    /// The column `waiting`. It has no conditions while other threads or spawned calls are at work, which a new run
+    /// must start again.
+    private Optional<String> currentWait() {
+        @Nullable Control started = control;
+        synchronized (this) {
+            boolean isBusy = waits.size() > 1 || (!waits.isEmpty() && started != null && started.hasSpawned());
+            return waits.stream().findFirst().map(wait -> isBusy ? Wake.reasonIn(wait) : wait);
+        }
     }
 
     /// Hands the call back if it waits or has a checkpoint, because then little is repeated.
@@ -187,17 +228,18 @@ public final class Run implements StoredRun {
         synchronized (this) {
             waiting = !waits.isEmpty();
         }
-        if (isRepeatable() && (waiting || checkpointed)) {
+        if (isRepeatable() && (waiting || checkpointHash.isPresent())) {
             handBack();
         }
     }
 
-    private void request(Stop why) {
+    private void request(Stop why, Optional<Report> report) {
         synchronized (this) {
             if (stop != Stop.NONE) {
                 return;
             }
             stop = why;
+            decided = report;
         }
         applyStop();
     }
@@ -206,29 +248,47 @@ public final class Run implements StoredRun {
         @Nullable Control started = control;
         if (started != null && stop == Stop.CANCEL) {
             started.cancel();
-        } else if (started != null && stop == Stop.HAND_BACK) {
+        } else if (started != null && stop != Stop.NONE) {
             started.move();
         }
     }
 
+    /// Called by the function's thread.
+    public boolean isStopped() {
+        boolean stopped =
+                stop != Stop.NONE || TaskContext.current().cancellation().isRequested();
+        if (stopped && runs.isRetired()) {
+            handBack(); // the drain has cut it off, so whatever it returns now is not its result
+        }
+        return stopped;
+    }
+
+    /// Whether the function's outcome will not count.
+    public boolean isHandedBack() {
+        return stop == Stop.HAND_BACK || stop == Stop.SUSPEND;
+    }
+
     /// Keeps a function that has swallowed its interrupt from taking further steps, such as to undo its work.
     void throwIfStopped() throws InterruptedException {
-        if (stop != Stop.NONE || TaskContext.current().cancellation().isRequested()) {
-            if (runs.isRetired()) {
-                handBack(); // the drain has cut it off, so whatever it returns now is not its result
-            }
-            throw new InterruptedException("the durable call '" + claim.id() + "' was asked to stop");
+        if (!isStopped()) {
+            return;
+        } else if (stop == Stop.SUSPEND) {
+            throw new Suspension(claim.id());
         }
+        // The exception stands for the interrupt, which would also hit the function's cleanup.
+        boolean unusedInterrupt = TaskContext.current() instanceof InterruptibleCall task && task.takeInterrupt();
+        throw new InterruptedException("the durable call '" + claim.id() + "' was asked to stop");
     }
 
     // ---- waiting
 
     /// Waits without a slot. Afterwards it waits for one, so that calls that wake together do not all run together.
     ///
-    /// @param reason continues "it", such as `sleeps in 'cooling-off'`
+    /// @param reason the column of [Wake], or only its first line
     public <T> T waiting(String reason, Waiting<T> wait) throws InterruptedException {
         Runnable takeBack = runs.context().host().lendSlot();
         try {
+            runs.waitWarnings().checkTransaction(function);
             beginWait(reason);
             T result;
             try {
@@ -292,12 +352,12 @@ public final class Run implements StoredRun {
     }
 
     /// Wakes the threads that wait for a signal or a time, so that they look again.
-    synchronized void notice() {
+    public synchronized void notice() {
         notices++;
         notifyAll();
     }
 
-    synchronized long notices() {
+    public synchronized long notices() {
         return notices;
     }
 
@@ -315,7 +375,7 @@ public final class Run implements StoredRun {
         synchronized (this) {
             newCheckpoint = Optional.of(bytes);
         }
-        checkpointed = true;
+        checkpointHash = Optional.of(bytes.hashCode());
         runs.changed().add(this);
         if (runs.isRetired()) {
             handBackIfCheap();
@@ -324,7 +384,7 @@ public final class Run implements StoredRun {
 
     /// What the store does not know yet. What a stopped run waits for does not matter any more.
     synchronized Optional<Reports.Note> note() {
-        Optional<String> wait = waits.stream().findFirst();
+        Optional<String> wait = currentWait();
         return (over || stop != Stop.NONE || wait.equals(notedWait)) && newCheckpoint.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Reports.Note(runId(), wait, newCheckpoint));
@@ -344,54 +404,23 @@ public final class Run implements StoredRun {
 
     @Override
     public void ended(Outcome<?> outcome) {
-        ErrorGuard.untilMemory(() -> end(
-                switch (outcome) {
-                    case Outcome.Success<?> success -> reportOf(success.value());
-                    case Outcome.Failed<?> failed -> reportOf(failed.failure());
-                }));
+        ErrorGuard.untilMemory(() -> end(reportOf(outcome)));
     }
 
-    private Report reportOf(@Nullable Object result) {
-        if (stop == Stop.HAND_BACK && isRepeatable()) {
-            return new Report.HandedBack(runId(), true); // it may have caught the interrupt, and returned early
+    private Report reportOf(Outcome<?> outcome) {
+        Stop why;
+        Optional<Report> chosen;
+        synchronized (this) {
+            why = stop;
+            chosen = decided;
         }
-        try {
-            return new Report.Succeeded(
-                    runId(),
-                    Results.write(function, result, runs.context().host().valuesOf(function)));
-        } catch (DurableException e) {
-            return new Report.Failed(runId(), StoredFailure.of(e, true), OptionalLong.empty());
-        }
-    }
-
-    private Report reportOf(Failure failure) {
-        return switch (failure) {
-            case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _, Failure.Moved _ ->
-                new Report.HandedBack(runId(), failure.mayHaveRun());
-            case Failure.Cancelled _
-            when stop == Stop.HAND_BACK || (stop == Stop.NONE && runs.isRetired()) ->
-                new Report.HandedBack(runId(), failure.mayHaveRun());
-            case Failure.Evicted _ when isRepeatable() -> new Report.HandedBack(runId(), true);
-            case Failure.Threw _ when stop == Stop.HAND_BACK && isRepeatable() -> new Report.HandedBack(runId(), true);
-            case Failure.Threw threw -> reportOfThrown(threw);
-            default -> new Report.Failed(runId(), failure, OptionalLong.empty());
-        };
-    }
-
-    private Report reportOfThrown(Failure.Threw threw) {
-        Call<?> ran = Objects.requireNonNull(call);
-        if (runs.context().host().isRetried(ran, threw, attempt())) {
-            return new Report.Retried(runId(), threw, pauseMillis(ran.retries().policy()));
-        }
-        return new Report.Failed(runId(), threw, steps().causeOf(threw.thrown()));
-    }
-
-    private long pauseMillis(RetryPolicy policy) {
-        try {
-            return Millis.of(policy.pauseBefore(attempt() + 1));
-        } catch (ArithmeticException e) {
-            return Millis.MAX;
-        }
+        Report report = chosen.orElseGet(() ->
+                new RunEnding(this, why == Stop.HAND_BACK, why == Stop.NONE && runs.isRetired()).reportOf(outcome));
+        return context()
+                .cluster()
+                .restartCheck()
+                .map(it -> it.ended(this, report))
+                .orElse(report);
     }
 
     private void end(Report report) {

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.worker;
 
+import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.store.Report;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Runs {
     private final WorkerContext context;
     private final Alarm alarm;
-    private final StepNeeds stepNeeds;
+    private final WaitingBudget budget;
+    private final WaitWarnings waitWarnings;
 
     /// Fair, so that a call that has waited continues before a new one is claimed.
     private final Semaphore slots;
@@ -50,7 +52,8 @@ final class Runs {
     Runs(WorkerContext context, Alarm alarm) {
         this.context = context;
         this.alarm = alarm;
-        this.stepNeeds = new StepNeeds(context);
+        this.budget = new WaitingBudget(context.waitingBytes());
+        this.waitWarnings = new WaitWarnings(context);
         this.slots = new Semaphore(context.concurrency(), true);
     }
 
@@ -58,8 +61,12 @@ final class Runs {
         return context;
     }
 
-    StepNeeds stepNeeds() {
-        return stepNeeds;
+    WaitWarnings waitWarnings() {
+        return waitWarnings;
+    }
+
+    WaitingBudget budget() {
+        return budget;
     }
 
     // ---- the table
@@ -73,6 +80,7 @@ final class Runs {
 
     void remove(Run run) {
         current.remove(run.runId().seq(), run);
+        changed.remove(run);
     }
 
     Optional<Run> find(long seq) {
@@ -177,8 +185,10 @@ final class Runs {
 
     Timer setTimer(long expires, Run run) {
         Timer timer = new Timer(expires, timerNumbers.incrementAndGet(), run);
-        timers.add(timer);
-        alarm.ring();
+        if (expires < Millis.MAX) {
+            timers.add(timer);
+            alarm.ring();
+        }
         return timer;
     }
 

@@ -1,43 +1,45 @@
 package dev.hypha.durable.internal.worker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.Outcome;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Errors;
-import dev.hypha.durable.internal.data.Json;
-import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.NewCall;
 import dev.hypha.durable.internal.data.StoredOptions;
+import dev.hypha.durable.internal.store.CallRow;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Submissions;
-import dev.hypha.durable.internal.store.Waits;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/// The steps, sleeps and signals of one run. They outlast an outage of the store, which is no fault of the call.
+/// The steps and compensations of one run. Thread safe.
 public final class Steps {
-    private static final Duration OUTAGE_PAUSE = Duration.ofMillis(250);
-
+    private final Parent parent;
     private final Run run;
-    private final Runs runs;
-    private final Set<String> used = ConcurrentHashMap.newKeySet();
+    private final WaitWarnings warnings;
+    private final Map<String, Long> numbers = new ConcurrentHashMap<>();
+    private final AtomicLong newest = new AtomicLong();
 
     /// The steps that the function has seen fail, by the messages of their exceptions.
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
 
-    Steps(Run run, Runs runs) {
+    Steps(Parent parent, Run run, WaitWarnings warnings) {
+        this.parent = parent;
         this.run = run;
-        this.runs = runs;
+        this.warnings = warnings;
     }
 
     /// The lanes that this call and its ancestors hold.
@@ -54,7 +56,8 @@ public final class Steps {
     }
 
     /// Stores a step, or finds the one of an earlier run.
-    public Submissions.Stored submit(String name, NewCall step) throws InterruptedException {
+    public Submissions.Stored submit(String name, Call<?> call, NewCall step) throws InterruptedException {
+        warnings.checkNeeds(run.call(), call);
         if (step.lane().filter(lanes()::contains).isPresent()) {
             String lane = step.lane().get();
             throw new DurableException(
@@ -64,111 +67,59 @@ public final class Steps {
                             + Names.limitOf(lane) + "', which '" + run.claim().id()
                             + "' or a call above it holds while it waits; give the step another limit, or none");
         }
-        use("step", name);
-        return insisting(store -> store.submissions().step(run.runId(), step));
+        parent.begin("step", name);
+        parent.journal().storeBeforeChange();
+        Submissions.Stored stored =
+                parent.insisting(store -> store.submissions().step(run.runId(), step));
+        parent.holds(step.call().arguments().size());
+        numbers.put(name, stored.seq());
+        newest.accumulateAndGet(stored.seq(), Math::max);
+        return stored;
     }
 
-    public void sleep(String name, Duration duration) throws InterruptedException {
-        use("sleep", name);
-        Waits.Key key = new Waits.Key(run.runId(), false, name);
-        Waits.Wait wait = insisting(store -> store.waits().check(key, Millis.of(duration)));
-        if (wait.over()) {
-            return;
-        }
-        var _ = run.waiting("sleeps in '" + name + "' until " + Instant.ofEpochMilli(wait.expires()), () -> {
-            while (true) {
-                long seen = run.notices();
-                if (runs.storeTime() >= wait.expires()) {
-                    return true;
-                }
-                awaitNotice(seen, wait.expires());
-            }
-        });
+    /// The number of a step of this run.
+    public long numberOf(String name) {
+        return Optional.ofNullable(numbers.get(name))
+                .orElseThrow(() -> Errors.badValue("'" + run.claim().id() + "' waits for the step '" + name
+                        + "', but has none of that name; call Durable.step first"));
     }
 
-    public <T> Optional<T> await(String name, Class<T> type, Duration timeout) throws InterruptedException {
-        use("signal", name);
-        Waits.Key key = new Waits.Key(run.runId(), true, name);
-        while (true) {
-            long seen = run.notices();
-            Waits.Wait wait = insisting(store -> store.waits().check(key, Millis.of(timeout)));
-            if (wait.value().isPresent()) {
-                return Optional.of(read(key, wait.value().get(), type));
-            }
-            if (wait.over()) {
-                return Optional.empty();
-            }
-            String reason = "awaits the signal '" + name + "' until " + Instant.ofEpochMilli(wait.expires());
-            var _ = run.waiting(reason, () -> {
-                awaitNotice(seen, wait.expires());
-                return true;
-            });
-        }
+    public void compensate(String name, NewCall call) throws InterruptedException {
+        parent.begin("compensation", name);
+        change(store -> store.compensations().add(run.runId(), name, call));
     }
 
-    private <T> T read(Waits.Key key, String json, Class<T> type) throws InterruptedException {
-        try {
-            return Json.read(json, type);
-        } catch (IllegalArgumentException e) {
-            var _ = insisting(store -> {
-                store.waits().markUnreadable(key);
-                return Optional.of(true);
-            });
-            throw Errors.badValue("the signal '" + key.name() + "' is no " + type.getName() + ": " + e.getMessage()
-                    + ". When the call has failed, send the signal again with the right value, and retry the call");
-        }
+    public void refuseCancel() throws InterruptedException {
+        parent.requireRepeatable("refuseCancel");
+        parent.begin("refuseCancel");
+        change(store -> store.compensations().refuseCancel(run.runId()));
     }
 
-    private void awaitNotice(long seen, long expires) throws InterruptedException {
-        Runs.Timer timer = runs.setTimer(expires, run);
-        try {
-            run.awaitNoticeAfter(seen);
-        } finally {
-            runs.cancel(timer);
-        }
+    private void change(Predicate<DurableStore> accepted) throws InterruptedException {
+        parent.journal().storeBeforeChange();
+        var _ = parent.insisting(store -> Optional.of(store).filter(accepted));
+        parent.done();
     }
 
-    private void use(String kind, String name) {
-        if (!run.isRepeatable()) {
-            throw new DurableException(
-                    DurableException.Kind.INVALID,
-                    "HYP-DUR-012",
-                    run.claim().call().kind().function() + " has the " + kind + " '" + name
-                            + "', but could not continue after a restart; declare it with idempotent = true");
-        }
-        if (!used.add(kind + " " + Names.text("the name of a " + kind, name))) {
-            throw new DurableException(
-                    DurableException.Kind.INVALID,
-                    "HYP-DUR-013",
-                    "'" + run.claim().id() + "' uses the name '" + name + "' for a second " + kind
-                            + "; give each its own name, such as with the number of the loop's turn");
-        }
-    }
-
-    /// Repeats a request until the store answers.
-    ///
-    /// @param request returns empty if the store refuses this run
-    private <T> T insisting(Function<DurableStore, Optional<T>> request) throws InterruptedException {
-        while (true) {
-            run.throwIfStopped();
-            try {
-                Optional<T> answer = request.apply(runs.context().open());
-                if (answer.isPresent()) {
-                    return answer.get();
-                }
-                run.handBack();
-            } catch (DurableException e) {
-                if (e.kind() != DurableException.Kind.UNAVAILABLE && e.kind() != DurableException.Kind.UNUSABLE) {
-                    throw e;
-                }
-                Thread.sleep(OUTAGE_PAUSE);
-            }
-        }
+    /// A key that no other call has, also in a store that was restored, and gives out the same numbers again.
+    public String idempotencyKey() throws InterruptedException {
+        List<CallRow> rows = parent.insisting(store ->
+                Optional.of(store.queries().ancestry(run.runId().seq())).filter(all -> !all.isEmpty()));
+        // The call that a compensation undoes may be deleted before it.
+        int root = IntStream.range(0, rows.size())
+                .filter(at -> rows.get(at).parent().isEmpty())
+                .max()
+                .orElse(0);
+        StringBuilder text = new StringBuilder(
+                rows.get(root).submitted() + "\n" + rows.get(root).id());
+        rows.stream().skip(root + 1L).forEach(each -> text.append('\n').append(Names.stepName(each.id())));
+        return UUID.nameUUIDFromBytes(text.toString().getBytes(UTF_8)).toString();
     }
 
     /// Notes that the function has got the failure of a step.
     public void sawFail(long step, Outcome.Failed<?> outcome) {
         failed.put(new CallFailedException(outcome.call(), outcome.failure()).getMessage(), step);
+        parent.journal().sawFail(step, newest.get());
     }
 
     /// The step whose exception is among the causes of what the function threw.

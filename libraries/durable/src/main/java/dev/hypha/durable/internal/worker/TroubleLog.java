@@ -19,12 +19,16 @@ final class TroubleLog {
         this.node = node;
     }
 
-    synchronized void failed(DurableException e) {
+    void failed(DurableException e) {
+        warn(e.getMessage() + ". Node " + node + " keeps trying");
+    }
+
+    synchronized void warn(String problem) {
         long now = System.nanoTime();
         if (!logged || now - loggedNanos > PAUSE_NANOS) {
             logged = true;
             loggedNanos = now;
-            LOG.warn("{}. Node {} keeps trying", e.getMessage(), node);
+            LOG.warn("{}", problem);
         }
     }
 

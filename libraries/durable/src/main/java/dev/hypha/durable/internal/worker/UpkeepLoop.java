@@ -2,25 +2,37 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Limits;
 import dev.hypha.durable.internal.store.Upkeep;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.OnceLog;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// Takes over the calls of lost workers, fires schedules, and deletes what has expired.
+/// Takes over the calls of lost workers, fires schedules, begins compensations, and deletes what has expired.
 final class UpkeepLoop {
     private static final Logger LOG = NodeLog.of(Worker.class);
     private static final long PERIOD_NANOS = Duration.ofMillis(500).toNanos();
     private static final long COUNT_PERIOD_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private static final int COUNT_PAUSE_TIMES_COST = 20;
+
+    /// A process may define its limits a moment after its start.
+    private static final Duration UNDEFINED_PATIENCE = Duration.ofSeconds(30);
+
     private final WorkerContext context;
     private final LeaseKeeper lease;
     private final TroubleLog trouble;
     private final TroubleLog damage;
+    private final Sweeper sweeper = new Sweeper();
+    private final OnceLog undefined = new OnceLog(Worker.class);
     private final Alarm alarm = new Alarm();
     private volatile long countAt = System.nanoTime();
     private volatile long deadLetters;
+    private volatile long oldestHeldSeconds;
     private volatile boolean stopped;
 
     UpkeepLoop(WorkerContext context, LeaseKeeper lease) {
@@ -54,20 +66,47 @@ final class UpkeepLoop {
         Upkeep upkeep = store.upkeep();
         int released = attempt(() -> recover(upkeep))
                 + attempt(() -> store.schedules().fire(damage::failed))
-                + attempt(upkeep::expire);
+                + attempt(upkeep::expire)
+                + attempt(store.compensations()::beginStopped)
+                + attempt(() -> sweeper.turn(store) ? 1 : 0);
         if (released > 0) {
             context.cluster().wakeAll();
         }
         int forgotten = attempt(() -> upkeep.forget(context.retention()));
         if (System.nanoTime() - countAt >= 0) {
-            countAt = System.nanoTime() + COUNT_PERIOD_NANOS;
+            long began = System.nanoTime();
+            countAt = began + COUNT_PERIOD_NANOS;
             var _ = attempt(() -> {
                 upkeep.tidy();
                 deadLetters = store.queries().deadLetters();
+                checkLimits(store.limits());
                 return 0;
             });
+            long pause = (System.nanoTime() - began) * COUNT_PAUSE_TIMES_COST;
+            if (pause > COUNT_PERIOD_NANOS) {
+                countAt = began + pause;
+            }
         }
         return released + forgotten > 0;
+    }
+
+    long oldestHeldSeconds() {
+        return oldestHeldSeconds;
+    }
+
+    private void checkLimits(Limits limits) {
+        Map<String, Duration> held = limits.oldestHeld();
+        oldestHeldSeconds =
+                held.values().stream().mapToLong(Duration::toSeconds).max().orElse(0);
+        Set<String> defined = held.isEmpty() ? Set.of() : limits.all().keySet();
+        held.forEach((name, age) -> {
+            if (!defined.contains(name) && age.compareTo(UNDEFINED_PATIENCE) > 0) {
+                undefined.warn(
+                        name,
+                        "HYP-DUR-024 durable calls wait for the limit '" + name + "', which is not defined; there are "
+                                + defined + ". Define it with Durable.limit");
+            }
+        });
     }
 
     private int recover(Upkeep upkeep) {

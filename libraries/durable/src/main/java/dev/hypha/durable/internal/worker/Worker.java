@@ -44,6 +44,10 @@ public final class Worker {
     /// With thousands of queues, asking takes time itself.
     private static final long ROOM_PAUSE_PER_QUEUE_NANOS = 100_000;
 
+    /// Under an old snapshot, a look reads the index entries of all calls that have ended since.
+    private static final int PAUSE_TIMES_COST = 10;
+
+    private static final long LOOK_PAUSE_MAX_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long RECONCILE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -85,6 +89,7 @@ public final class Worker {
 
     public void start(ServiceMetrics metrics) {
         metrics.provide("hypha.durable.oldest.due", () -> oldestDueSeconds);
+        metrics.provide("hypha.durable.oldest.held", upkeep::oldestHeldSeconds);
         metrics.provide("hypha.durable.dead.letters", upkeep::deadLetters);
         metrics.provide("hypha.durable.store.up", () -> leases.isReachable() ? 1 : 0);
         metrics.provide("hypha.durable.running", runs::running);
@@ -227,7 +232,7 @@ public final class Worker {
 
     /// Brings the next look forward, if necessary.
     private void lookAfter(long nanos, long millis) {
-        long at = nanos + Math.min(TimeUnit.MILLISECONDS.toNanos(Math.max(1, millis)), POLL_NANOS);
+        long at = nanos + Math.min(TimeUnit.MILLISECONDS.toNanos(Math.max(1, millis)), LOOK_PAUSE_MAX_NANOS);
         if (at - lookAt < 0) {
             lookAt = at;
         }
@@ -235,9 +240,14 @@ public final class Worker {
 
     private void look(DurableStore store, long lease) {
         recorder.recordNotes(store);
+        recorder.retryPostponed(store);
+        long began = System.nanoTime();
         Claims.Look look = store.claims().look(lease);
         lookedAt = System.nanoTime();
-        lookAt = lookedAt + POLL_NANOS;
+        lookAt = lookedAt + Math.clamp((lookedAt - began) * PAUSE_TIMES_COST, POLL_NANOS, LOOK_PAUSE_MAX_NANOS);
+        if (look.parkedHaveNotices() && store.parking().takeNotices()) {
+            context.cluster().wakeAll();
+        }
         oldestDueSeconds = look.oldestDue().toSeconds();
         runs.fireTimers(look.now());
         for (long first : look.queues().values()) {
@@ -263,7 +273,9 @@ public final class Worker {
             return;
         }
         for (long cancelled : store.claims().takeNotices(notices)) {
-            runs.find(cancelled).ifPresent(Run::cancel);
+            runs.find(cancelled)
+                    .filter(it -> !it.claim().cancelledWhileParked())
+                    .ifPresent(Run::cancel);
         }
         notices.forEach(seq -> runs.find(seq).ifPresent(Run::notice));
         notices.clear();

@@ -3,16 +3,19 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.durable.DurableOptions;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// What the parts of a worker share.
 ///
 /// @param store opens the store on first use, and throws [dev.hypha.durable.DurableException] as long as it cannot
 /// @param concurrency how many calls run at once, without those that wait
+/// @param waitingBytes the heap for those that wait
 public record WorkerContext(
         NodeId node,
         CallHost host,
@@ -20,10 +23,11 @@ public record WorkerContext(
         Supplier<DurableStore> store,
         Cluster cluster,
         int concurrency,
+        long waitingBytes,
         Duration lease,
         Duration retention) {
 
-    /// The other nodes, as far as a worker needs them.
+    /// The node and its cluster, as far as a worker needs them.
     public interface Cluster {
         /// Whether the other workers have another store, so that this one must claim nothing.
         boolean isRefused();
@@ -33,6 +37,12 @@ public record WorkerContext(
 
         /// Lets all workers look for work.
         void wakeAll();
+
+        /// Those of the application's framework.
+        Optional<DurableOptions.Transactions> transactions();
+
+        /// Present in a test that restarts parents.
+        Optional<RestartCheck> restartCheck();
     }
 
     DurableStore open() {

@@ -44,7 +44,11 @@ public final class SqlDump {
             values.add(
                     switch (row.getObject(column)) {
                         case null -> "NULL";
-                        case String text -> "'" + text.replace("'", "''") + "'";
+                        case String text ->
+                            "'"
+                                    + text.replace("'", "''")
+                                            .replace("\n", postgres ? "' || chr(10) || '" : "' || char(10) || '")
+                                    + "'";
                         case byte[] bytes ->
                             (postgres ? "'\\x" : "x'") + HexFormat.of().formatHex(bytes) + "'";
                         case Object number -> number.toString();

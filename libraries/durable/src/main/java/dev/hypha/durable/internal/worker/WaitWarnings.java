@@ -1,27 +1,41 @@
 package dev.hypha.durable.internal.worker;
 
 import dev.hypha.Call;
+import dev.hypha.durable.DurableOptions;
+import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
-/// Warns of steps that need what their parents hold. Such a step waits in the store, where the node does not see it.
-/// Thread safe.
-final class StepNeeds {
-    private static final Logger LOG = NodeLog.of(StepNeeds.class);
+/// Warns of what a parent holds while it waits. Thread safe.
+final class WaitWarnings {
+    private static final Logger LOG = NodeLog.of(WaitWarnings.class);
 
     private final WorkerContext context;
     /// The functions of the parents that were reported.
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-    StepNeeds(WorkerContext context) {
+    WaitWarnings(WorkerContext context) {
         this.context = context;
     }
 
-    /// Checks a step before it is submitted.
-    void check(Call<?> parent, Call<?> step) {
+    /// Called by the function's thread before it waits.
+    void checkTransaction(FunctionDescriptor<?, ?> function) {
+        if (context.cluster()
+                        .transactions()
+                        .flatMap(DurableOptions.Transactions::current)
+                        .isPresent()
+                && reported.add("transaction of " + function.name())) {
+            LOG.warn(
+                    "HYP-DUR-023 {} waits within a transaction, and keeps its connection meanwhile. A few such calls take the whole pool; move @Transactional from the function or its class to its steps",
+                    function.name());
+        }
+    }
+
+    /// A step that needs what its parent holds waits in the store, where the node does not see it.
+    void checkNeeds(Call<?> parent, Call<?> step) {
         step.placement().rules().resources().forEach((name, amount) -> {
             if ((name.equals(NeedResources.MEMORY) || NeedResources.isLimit(name))
                     && parent.placement().rules().resources().containsKey(name)

@@ -1,0 +1,105 @@
+package dev.hypha.durable.internal.store;
+
+import dev.hypha.durable.internal.data.Answer;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Names;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What Hypha has told a parent, beyond the outcomes of its steps and waits.
+public final class Answers {
+    private final Database database;
+
+    /// A row of `waits`.
+    public record Entry(long seq, String kind, String name, String value) {
+        public static Entry answer(RunId run, String question, Answer answer) {
+            return new Entry(run.seq(), "answer", question, Json.write(answer));
+        }
+
+        /// The parent has acted after it saw a step fail.
+        ///
+        /// @param lastStep the number of the newest step that it had then
+        public static Entry failure(RunId run, long step, long lastStep) {
+            return new Entry(run.seq(), "failure", String.valueOf(step), String.valueOf(lastStep));
+        }
+
+        /// The parent has submitted a call, which it must know beyond the retention.
+        public static Entry submitter(RunId run, long call) {
+            return new Entry(call, "submitter", String.valueOf(run.seq()), "");
+        }
+    }
+
+    Answers(Database database) {
+        this.database = database;
+    }
+
+    /// The JSON of each [Answer], by its question.
+    public Map<String, String> of(long parent) {
+        return database
+                .read(sql -> sql.query(
+                        "SELECT name, value FROM $waits WHERE seq = ? AND kind = 'answer'",
+                        row -> Map.entry(row.getString(1), Sql.text(row, "value")),
+                        parent))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Returns false if this is not the current run, or another run has stored another answer.
+    public boolean add(RunId run, List<Entry> entries) {
+        return database.briefly(sql -> {
+            for (Entry each : entries) {
+                if (sql.update("""
+                        INSERT INTO $waits (seq, kind, name, value) SELECT ?, ?, ?, ? FROM $queue WHERE {run}
+                        ON CONFLICT (seq, kind, name) DO UPDATE SET value = COALESCE($waits.value, excluded.value)
+                        WHERE $waits.kind <> 'answer' OR $waits.value = excluded.value
+                        """, each.seq, each.kind, each.name, each.value, run.seq(), run.token()) == 0) {
+                    return false;
+                }
+            }
+            return true;
+        });
+    }
+
+    /// Gives a new attempt new time limits. A call without steps and waits also asks everything anew.
+    static void beginAttempt(Sql sql, long seq) throws SQLException {
+        sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked') OR (kind = 'answer'
+                    AND NOT EXISTS (SELECT 1 FROM $calls WHERE parent = ?)
+                    AND NOT EXISTS (SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first'))))
+                """, seq, seq, seq);
+    }
+
+    /// Turns those of some expired calls whose submitter may still run into steps of it, which frees their ids.
+    ///
+    /// @return the others
+    static long[] keepForSubmitters(Sql sql, long[] expired) throws SQLException {
+        Set<Long> kept = new HashSet<>();
+        for (long[] pair : sql.query(
+                "SELECT seq, CAST(name AS bigint) FROM $waits WHERE seq {in} AND kind = 'submitter'",
+                row -> new long[] {row.getLong(1), row.getLong(2)},
+                expired)) {
+            long call = pair[0];
+            long parent = pair[1];
+            if (sql.exists(
+                            "SELECT 1 FROM $queue WHERE seq = ? UNION ALL SELECT 1 FROM $outcomes WHERE seq = ? AND state = 'FAILED'",
+                            parent,
+                            parent)
+                    && kept.add(call)) {
+                for (String id : sql.texts("SELECT id FROM $calls WHERE seq = ?", call)) {
+                    sql.update(
+                            "UPDATE $calls SET parent = ?, id = ? WHERE seq = ?",
+                            parent,
+                            Names.keptId(parent, call, id),
+                            call);
+                }
+                sql.update("UPDATE $outcomes SET step = 1 WHERE seq = ?", call);
+            }
+        }
+        return Arrays.stream(expired).filter(each -> !kept.contains(each)).toArray();
+    }
+}

@@ -1,0 +1,189 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Answer;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.store.Answers;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Submissions;
+import dev.hypha.durable.internal.store.Transaction;
+import dev.hypha.spi.StableHash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a function the answers that its earlier runs got. Thread safe.
+///
+/// A question is named by its subject, and by how often the run has asked that since its last checkpoint. A change
+/// commits together with its answer. Any other answer is stored before the next step, wait or change, which may build
+/// on it. So a function that looks, throws and is retried looks anew.
+public final class Journal {
+    private static final int PENDING_MAX = 1_000;
+
+    private final Parent parent;
+    private final Run run;
+    private final Map<String, Integer> asked = new HashMap<>();
+    private final List<Answers.Entry> pending = new ArrayList<>();
+    private final Map<Long, Answers.Entry> failures = new HashMap<>();
+    private @Nullable Map<String, String> earlier;
+
+    Journal(Parent parent, Run run) {
+        this.parent = parent;
+        this.run = run;
+    }
+
+    /// Names the next question about a subject.
+    public synchronized String question(String subject) {
+        String name = Long.toHexString(StableHash.of(subject))
+                + run.checkpointHash()
+                        .map(hash -> "@" + Integer.toHexString(hash))
+                        .orElse("");
+        return name + "#" + asked.merge(name, 1, Integer::sum);
+    }
+
+    /// The answer of an earlier run.
+    public synchronized Optional<Answer> recall(String question) throws InterruptedException {
+        if (earlier == null) {
+            earlier = parent.insisting(
+                    store -> Optional.of(store.answers().of(run.runId().seq())));
+        }
+        try {
+            return Optional.ofNullable(earlier.remove(question)).map(json -> Json.read(json, Answer.class));
+        } catch (IllegalArgumentException e) {
+            throw parent.block("the stored answer " + question + " is damaged. Restore it, or cancel the call");
+        }
+    }
+
+    public synchronized void keep(String question, Answer answer) {
+        pending.add(Answers.Entry.answer(run.runId(), question, answer));
+    }
+
+    synchronized void sawFail(long step, long newestStep) {
+        failures.putIfAbsent(step, Answers.Entry.failure(run.runId(), step, newestStep));
+    }
+
+    synchronized boolean isStored() {
+        return pending.isEmpty();
+    }
+
+    synchronized void store() throws InterruptedException {
+        if (!pending.isEmpty()) {
+            var _ = parent.insisting(store ->
+                    Optional.of(store).filter(_ -> store.answers().add(run.runId(), pending)));
+            pending.clear();
+        }
+    }
+
+    /// Also stores which failures the function has seen, so that a retry does not erase them.
+    synchronized void storeBeforeChange() throws InterruptedException {
+        pending.addAll(failures.values());
+        failures.clear();
+        store();
+    }
+
+    /// Answers a request as in earlier runs, or carries it out.
+    ///
+    /// @param subject says what is asked, in words
+    /// @param joined the application's transaction
+    public synchronized <T> T ask(
+            String subject,
+            Class<T> type,
+            boolean changes,
+            Optional<Transaction> joined,
+            Function<Transaction, T> request) {
+        if (run.isStopped()) {
+            return askUnstored(changes, joined, request);
+        }
+        try {
+            parent.begin(subject);
+            String question = question(subject);
+            if (earlier == null && joined.isPresent()) {
+                earlier = joined.get().store().answers().of(run.runId().seq());
+            }
+            Optional<Answer> known = recall(question);
+            Answer answer = known.isPresent() ? known.get() : carryOut(question, changes, joined, request);
+            if (joined.isEmpty()) {
+                if (pending.size() >= PENDING_MAX) {
+                    store();
+                }
+                parent.done();
+            }
+            return answer.orThrow(type);
+        } catch (InterruptedException e) {
+            try {
+                return askUnstored(changes, joined, request);
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /// A cancelled function may still clean up. One that continues elsewhere must change nothing.
+    private <T> T askUnstored(boolean changes, Optional<Transaction> joined, Function<Transaction, T> request) {
+        if (changes && run.isHandedBack()) {
+            throw new Suspension(run.claim().id());
+        }
+        return request.apply(
+                joined.orElseGet(() -> Transaction.none(run.context().open())));
+    }
+
+    private Answer carryOut(
+            String question, boolean changes, Optional<Transaction> joined, Function<Transaction, ?> request)
+            throws InterruptedException {
+        Function<Transaction, Answer> work =
+                in -> changes ? change(question, in, request) : Answer.of(request.apply(in));
+        Answer answer = joined.isPresent()
+                ? orRefusal(() -> work.apply(joined.get()))
+                : parent.insisting(store -> Optional.of(
+                        orRefusal(() -> changes ? atomically(store, work) : work.apply(Transaction.none(store)))));
+        if (changes && answer.refusal().isEmpty()) {
+            pending.clear();
+            failures.clear();
+        } else {
+            keep(question, answer);
+        }
+        return answer;
+    }
+
+    private static Answer orRefusal(Supplier<Answer> work) {
+        try {
+            return work.get();
+        } catch (DurableException e) {
+            if (Errors.isOfStore(e)
+                    && !Set.of(Errors.UNREADABLE, Errors.DAMAGED).contains(e.code())) {
+                throw e;
+            }
+            return Answer.refusing(e);
+        }
+    }
+
+    private static Answer atomically(DurableStore store, Function<Transaction, Answer> work) {
+        List<Runnable> afterCommit = new ArrayList<>();
+        Answer answer = store.atomically(view -> work.apply(new Transaction(view, afterCommit::add)));
+        afterCommit.forEach(Runnable::run);
+        return answer;
+    }
+
+    private Answer change(String question, Transaction in, Function<Transaction, ?> request) {
+        Object value = request.apply(in);
+        Answer answer = Answer.of(value);
+        List<Answers.Entry> entries = new ArrayList<>(pending);
+        entries.addAll(failures.values());
+        entries.add(Answers.Entry.answer(run.runId(), question, answer));
+        if (value instanceof Submissions.Stored call) {
+            entries.add(Answers.Entry.submitter(run.runId(), call.seq()));
+        }
+        if (!in.store().answers().add(run.runId(), entries)) {
+            run.handBack();
+            throw new Suspension(run.claim().id());
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,211 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.Failure;
+import dev.hypha.TaskContext;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Millis;
+import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.Wake;
+import dev.hypha.durable.internal.store.DurableStore;
+import dev.hypha.durable.internal.store.Report;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/// What all operations of a function on its own durable call have in common: they outlast an outage of the store, may
+/// let it leave memory, and keep it from going on when it is stopped. Thread safe.
+public final class Parent {
+    /// A virtual thread in a few frames, with its call, takes about 12 KB.
+    private static final long BARE_BYTES = 16 << 10;
+
+    /// How much larger objects are than their encoded form.
+    private static final int DECODED_FACTOR = 4;
+
+    private static final long PAUSE_MILLIS_FIRST = 50;
+    private static final long OUTAGE_PAUSE_MILLIS = 250;
+    private static final long LOCKED_PAUSE_MILLIS_MAX = 10_000;
+
+    private final Run run;
+    private final Runs runs;
+    private final Steps steps;
+    private final Journal journal;
+    private final Set<String> used = ConcurrentHashMap.newKeySet();
+    private final AtomicLong bytes = new AtomicLong(BARE_BYTES);
+
+    /// When `within` ends, by the store's clock.
+    private volatile OptionalLong deadline = OptionalLong.empty();
+
+    Parent(Run run, Runs runs) {
+        this.run = run;
+        this.runs = runs;
+        this.steps = new Steps(this, run, runs.waitWarnings());
+        this.journal = new Journal(this, run);
+        holds(run.claim().call().arguments().size());
+    }
+
+    public Run run() {
+        return run;
+    }
+
+    public Steps steps() {
+        return steps;
+    }
+
+    public ParentWaits waits() {
+        return new ParentWaits(this, run);
+    }
+
+    public Journal journal() {
+        return journal;
+    }
+
+    /// Counts a value that the function has got, by its encoded size.
+    public void holds(long encodedBytes) {
+        bytes.addAndGet(encodedBytes * DECODED_FACTOR);
+    }
+
+    /// Begins an operation that has a name.
+    void begin(String kind, String name) throws InterruptedException {
+        requireRepeatable("the " + kind + " '" + name + "'");
+        if (!used.add(kind + " " + Names.text("the name of a " + kind, name))) {
+            throw new DurableException(
+                    DurableException.Kind.INVALID,
+                    "HYP-DUR-013",
+                    "'" + run.claim().id() + "' uses the name '" + name + "' for a second " + kind
+                            + "; give each its own name, such as with the number of the loop's turn");
+        }
+        begin("the " + kind + " '" + name + "'");
+    }
+
+    void requireRepeatable(String operation) {
+        if (!run.isRepeatable()) {
+            throw new DurableException(
+                    DurableException.Kind.INVALID,
+                    "HYP-DUR-012",
+                    run.claim().call().kind().function() + " has " + operation
+                            + ", but could not continue after a restart; declare it with idempotent = true");
+        }
+    }
+
+    /// @param operation such as `the step 'charge'`
+    public void begin(String operation) throws InterruptedException {
+        run.throwIfStopped();
+        holds(operation.length());
+        Optional<String> difference = runs.context().cluster().restartCheck().flatMap(it -> it.begins(run, operation));
+        if (difference.isPresent()) {
+            throw block(difference.get());
+        }
+    }
+
+    /// Ends an operation. What is not stored yet may differ in the next run, so no test restarts the parent then.
+    public void done() throws InterruptedException {
+        if (runs.context()
+                .cluster()
+                .restartCheck()
+                .filter(it -> journal.isStored() && it.restarts(run))
+                .isPresent()) {
+            throw suspend(new Report.Parked(run.runId(), "is restarted by a test", OptionalLong.empty()));
+        }
+    }
+
+    /// Ends the run because its code does not fit what is stored. The call waits for other code.
+    public Error block(String why) throws InterruptedException {
+        return suspend(new Report.Blocked(run.runId(), new Failure.Incompatible(Errors.BLOCKED, why, true)));
+    }
+
+    private Error suspend(Report report) throws InterruptedException {
+        run.suspend(report);
+        run.throwIfStopped();
+        return new Suspension(run.claim().id());
+    }
+
+    /// Repeats a request until the store answers.
+    ///
+    /// @param request returns empty if the store refuses this run
+    public <T> T insisting(Function<DurableStore, Optional<T>> request) throws InterruptedException {
+        for (long pause = PAUSE_MILLIS_FIRST; ; pause = Math.min(2 * pause, LOCKED_PAUSE_MILLIS_MAX)) {
+            run.throwIfStopped();
+            long seen = run.notices();
+            try {
+                DurableStore store = runs.context().open();
+                Optional<T> answer = request.apply(store);
+                if (answer.isPresent()) {
+                    return answer.get();
+                } else if (store.claims().isCancelled(run.runId())) {
+                    run.cancel();
+                } else {
+                    run.handBack();
+                }
+            } catch (DurableException e) {
+                if (!Errors.isOfStore(e)) {
+                    throw e;
+                } else if (Errors.isLocked(e)) {
+                    await("waits for a transaction that has locked its rows", Wake.at(runs.storeTime() + pause), seen);
+                } else {
+                    pauseForOutage();
+                }
+            }
+        }
+    }
+
+    private void pauseForOutage() throws InterruptedException {
+        try {
+            Thread.sleep(OUTAGE_PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            run.throwIfStopped();
+            throw e;
+        }
+    }
+
+    /// Interrupts the function if its call is cancelled, and the worker has not heard of it yet.
+    public void throwIfCancelled() throws InterruptedException {
+        var _ = insisting(store -> Optional.of(true).filter(_ -> !store.claims().isCancelled(run.runId())));
+    }
+
+    /// Waits without a slot, and perhaps outside memory. It may return before a condition holds.
+    ///
+    /// @param seen [Run#notices] before the conditions were checked
+    public void await(String reason, Wake wake, long seen) throws InterruptedException {
+        if (run.claim().cancelledWhileParked()) {
+            run.cancel(); // it is back where it was
+        }
+        run.throwIfStopped();
+        long until = Math.min(wake.until(), checkKeptDeadline());
+        deadline = TaskContext.current().remaining().stream()
+                .mapToLong(left -> runs.storeTime() + Millis.of(left))
+                .findFirst();
+        Runs.Timer timer = runs.setTimer(until, run);
+        try {
+            var _ = run.waiting(
+                    wake.atTheLatest(until).atTheLatest(deadline.orElse(until)).write(reason), () -> {
+                        runs.budget().add(this, bytes.get()).forEach(each -> each.run.park(each.deadline));
+                        run.awaitNoticeAfter(seen);
+                        return true;
+                    });
+        } catch (InterruptedException e) {
+            run.throwIfStopped();
+            throw e;
+        } finally {
+            runs.budget().remove(this);
+            runs.cancel(timer);
+        }
+    }
+
+    /// Leaving memory does not prolong `within`.
+    private long checkKeptDeadline() throws InterruptedException {
+        Optional<Duration> within = run.call().timeout();
+        long kept = within.isEmpty()
+                ? Millis.MAX
+                : insisting(store -> Optional.of(store.waits().deadline(run.runId())));
+        if (runs.storeTime() >= kept) {
+            throw suspend(new RunEnding(run, false, false)
+                    .reportOf(new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, within.orElseThrow())));
+        }
+        return kept;
+    }
+}

@@ -1,0 +1,135 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.Event;
+import dev.hypha.durable.internal.data.Errors;
+import dev.hypha.durable.internal.data.Json;
+import dev.hypha.durable.internal.data.Millis;
+import dev.hypha.durable.internal.data.Signals;
+import dev.hypha.durable.internal.data.Wake;
+import dev.hypha.durable.internal.store.Waits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Lets a function wait for times, signals and messages.
+public record ParentWaits(Parent parent, Run run) {
+    public void sleep(String name, Duration duration) throws InterruptedException {
+        parent.begin("sleep", name);
+        var _ = untilOver(key(Waits.Kind.SLEEP, name), duration, List.of(), "sleeps in '" + name + "'");
+        parent.done();
+    }
+
+    /// @param topic the messages of which the next becomes the signal's value
+    public <T> Optional<T> await(String name, Optional<String> topic, Class<T> type, Duration timeout)
+            throws InterruptedException {
+        List<Event> events = topic.map(Event::message).stream().toList();
+        parent.begin("signal", name);
+        Waits.Key key = key(Waits.Kind.SIGNAL, name);
+        String reason =
+                topic.map(it -> "awaits a message of '" + it + "' as '").orElse("awaits the signal '") + name + "'";
+        Waits.Wait wait;
+        Optional<T> value;
+        do {
+            wait = untilOver(key, timeout, events, reason);
+            value = wait.over() ? Optional.empty() : read(key, wait, type);
+        } while (value.isEmpty() && !wait.over());
+        parent.done();
+        return value;
+    }
+
+    public Optional<Event> awaitFirst(String name, Duration timeout, List<Event> events) throws InterruptedException {
+        parent.begin("wait", name);
+        Optional<Event> first = untilOver(
+                        key(Waits.Kind.FIRST, name), timeout, events, "awaits in '" + name + "' the first of " + events)
+                .value()
+                .map(json -> Json.read(json, Event.class));
+        if (first.isPresent() && !events.contains(first.get())) {
+            throw parent.block("the wait '" + name + "' has ended with " + first.get()
+                    + ", which this code does not wait for. Deploy code that does");
+        }
+        parent.done();
+        return first;
+    }
+
+    /// Begins or reads the time limit of a wait for a call.
+    public Waits.Wait deadline(String question, Duration timeout) throws InterruptedException {
+        return parent.insisting(
+                store -> store.waits().check(key(Waits.Kind.DEADLINE, question), Millis.of(timeout), List.of()));
+    }
+
+    private Waits.Key key(Waits.Kind kind, String name) {
+        return new Waits.Key(run.runId(), kind, name);
+    }
+
+    private Waits.Wait untilOver(Waits.Key key, Duration timeout, List<Event> events, String reason)
+            throws InterruptedException {
+        parent.journal().store();
+        while (true) {
+            long seen = run.notices();
+            Waits.Wait wait = parent.insisting(store -> store.waits().check(key, Millis.of(timeout), events));
+            if (wait.over() || wait.value().isPresent()) {
+                return wait;
+            }
+            List<String> signals =
+                    key.kind() == Waits.Kind.SIGNAL ? List.of(key.name()) : names(events, Event.Kind.SIGNAL);
+            parent.await(
+                    reason + " until " + Instant.ofEpochMilli(wait.expires()),
+                    Wake.of(wait.expires(), signals, names(events, Event.Kind.MESSAGE), stepsAmong(events)),
+                    seen);
+        }
+    }
+
+    /// The numbers of the steps whose ends are among some events.
+    public List<Long> stepsAmong(List<Event> events) {
+        return names(events, Event.Kind.STEP).stream()
+                .map(parent.steps()::numberOf)
+                .toList();
+    }
+
+    private static List<String> names(List<Event> events, Event.Kind kind) {
+        return events.stream()
+                .filter(each -> each.kind() == kind)
+                .map(Event::name)
+                .toList();
+    }
+
+    /// Returns empty if the signal was replaced meanwhile.
+    private <T> Optional<T> read(Waits.Key key, Waits.Wait wait, Class<T> type) throws InterruptedException {
+        String json = wait.value().orElseThrow();
+        parent.holds(json.length());
+        T value;
+        try {
+            value = Json.read(json, type);
+        } catch (IllegalArgumentException e) {
+            if (wait.state() == Waits.State.READ) {
+                throw parent.block("the signal '" + key.name() + "', which an earlier run has read, is no "
+                        + type.getName() + " any more. Deploy code that can read it");
+            }
+            var _ = mark(key, wait, Waits.State.UNREADABLE);
+            throw unreadable(key, type, String.valueOf(e.getMessage()));
+        }
+        if (wait.state() == Waits.State.UNREADABLE) {
+            throw unreadable(key, type, "an earlier run could not read it");
+        }
+        boolean isSettled = wait.state() == Waits.State.READ || wait.state() == Waits.State.CONFIRMED;
+        Optional<String> doubt = isSettled ? Optional.empty() : Signals.misspelling(json, value);
+        if (!mark(key, wait, doubt.isPresent() ? Waits.State.DOUBTED : Waits.State.READ)) {
+            return Optional.empty();
+        } else if (doubt.isPresent()) {
+            throw parent.block("the signal '" + key.name() + "' has the field " + doubt.get()
+                    + ". Send it again: corrected, or unchanged if it is right");
+        }
+        return Optional.of(value);
+    }
+
+    private boolean mark(Waits.Key key, Waits.Wait wait, Waits.State state) throws InterruptedException {
+        return parent.insisting(store -> Optional.of(store.waits().mark(key, wait, state)));
+    }
+
+    private static DurableException unreadable(Waits.Key key, Class<?> type, String why) {
+        return Errors.badValue("the signal '" + key.name() + "' is no " + type.getName() + ": " + why
+                + ". When the call has failed, send the signal again with the right value, and retry the call");
+    }
+}

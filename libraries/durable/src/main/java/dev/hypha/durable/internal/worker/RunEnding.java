@@ -1,0 +1,74 @@
+package dev.hypha.durable.internal.worker;
+
+import dev.hypha.Failure;
+import dev.hypha.Outcome;
+import dev.hypha.durable.DurableException;
+import dev.hypha.durable.internal.data.Millis;
+import dev.hypha.durable.internal.data.Results;
+import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.store.Report;
+import dev.hypha.durable.internal.store.RunId;
+import dev.hypha.spi.FunctionDescriptor;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// Decides what the outcome of a function means for its call.
+///
+/// @param handedBack whether the worker has stopped the run, so that another one can take its place
+/// @param drained whether the node's drain may have stopped it
+record RunEnding(Run run, boolean handedBack, boolean drained) {
+    Report reportOf(Outcome<?> outcome) {
+        return switch (outcome) {
+            case Outcome.Success<?> success -> reportOfResult(success.value());
+            case Outcome.Failed<?> failed -> reportOf(failed.failure());
+        };
+    }
+
+    private Report reportOfResult(@Nullable Object result) {
+        if (handedBack && run.isRepeatable()) {
+            return new Report.HandedBack(run.runId(), true); // it may have caught the interrupt, and returned early
+        }
+        FunctionDescriptor<?, ?> function = run.call().function();
+        try {
+            return new Report.Succeeded(
+                    run.runId(),
+                    Results.write(function, result, run.context().host().valuesOf(function)));
+        } catch (DurableException e) {
+            return new Report.Failed(run.runId(), StoredFailure.of(e, true), OptionalLong.empty());
+        }
+    }
+
+    Report reportOf(Failure failure) {
+        RunId id = run.runId();
+        return switch (failure) {
+            case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _, Failure.Moved _ ->
+                new Report.HandedBack(id, failure.mayHaveRun());
+            case Failure.Cancelled _ when handedBack || drained -> new Report.HandedBack(id, failure.mayHaveRun());
+            case Failure.Evicted _ when run.isRepeatable() -> new Report.HandedBack(id, true);
+            case Failure.Threw _ when handedBack && run.isRepeatable() -> new Report.HandedBack(id, true);
+            case Failure.Threw threw
+            when run.context().host().isRetried(run.call(), threw, run.attempt()) -> retry(threw);
+            case Failure.Threw threw ->
+                new Report.Failed(id, threw, run.parent().steps().causeOf(threw.thrown()));
+            case Failure.TimedOut _ when isRetriedAfterTimeout() -> retry(failure);
+            default -> new Report.Failed(id, failure, OptionalLong.empty());
+        };
+    }
+
+    private boolean isRetriedAfterTimeout() {
+        return run.isRepeatable()
+                && run.call().retries().retriesAfterTimeout()
+                && run.attempt() < run.call().retries().policy().attempts();
+    }
+
+    private Report retry(Failure failure) {
+        try {
+            return new Report.Retried(
+                    run.runId(),
+                    failure,
+                    Millis.of(run.call().retries().policy().pauseBefore(run.attempt() + 1)));
+        } catch (ArithmeticException e) {
+            return new Report.Retried(run.runId(), failure, Millis.MAX);
+        }
+    }
+}

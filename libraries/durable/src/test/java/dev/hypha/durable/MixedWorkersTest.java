@@ -1,0 +1,132 @@
+package dev.hypha.durable;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMillis;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.local.LocalRuntime;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Checkout;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.JvmCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Workers of the third release and of today share one store, and are upgraded one by one.
+@Tag("process")
+@Timeout(300)
+class MixedWorkersTest extends WithWorkers {
+    /// Runs a worker until it is terminated.
+    static final class Released {
+        private Released() {}
+
+        public static void main(String[] keys) throws InterruptedException {
+            ChildJvm.endWithParent();
+            Scripts scripts = new Scripts();
+            scripts.define("order", Released::order);
+            LocalRuntime runtime = LocalRuntime.builder()
+                    .functions(new ScriptsCatalogue())
+                    .bind(Scripts.class, scripts)
+                    .start();
+            Durable.start(
+                    runtime,
+                    DurableOptions.of(Stream.of(keys)
+                            .map(each -> each.split("=", 2))
+                            .collect(Collectors.toMap(each -> each[0], each -> each[1]))));
+            Runtime.getRuntime().addShutdownHook(new Thread(runtime::close));
+            System.out.println("runs "
+                    + Durable.class.getProtectionDomain().getCodeSource().getLocation());
+            new CountDownLatch(1).await();
+        }
+
+        static String order() throws InterruptedException {
+            Durable own = Durable.current();
+            String done = own.step("charge", ScriptsCalls.repeatable("charge")).join();
+            for (String name : List.of("a", "b", "c")) {
+                done += ", "
+                        + own.step(
+                                        name,
+                                        ScriptsCalls.repeatable(own.await(name, String.class, ofDays(9))
+                                                .orElseThrow()),
+                                        Start.after(ofMillis(50)))
+                                .join();
+            }
+            return done;
+        }
+    }
+
+    private ChildJvm startReleased() throws IOException {
+        Path jars = Checkout.file("testing/compatibility/released/bdb0278");
+        Stream<Path> released = Stream.of(
+                        "annotations",
+                        "runtime-api",
+                        "runtime-core",
+                        "runtime-local",
+                        "codec",
+                        "checkpoint",
+                        "placement",
+                        "security",
+                        "transport",
+                        "membership",
+                        "checkpoint-jdbc",
+                        "durable")
+                .map(name -> jars.resolve(name + ".jar"));
+        Stream<Path> others = JvmCommand.ownClassPath().stream()
+                .filter(each -> !each.toString().contains("target")
+                        || each.toString().contains("testkit-support")
+                        || each.endsWith("test-classes"));
+        ChildJvm worker = JvmCommand.of(
+                        Released.class,
+                        database.keys().entrySet().stream()
+                                .map(Object::toString)
+                                .toArray(String[]::new))
+                .classPath(Stream.concat(released, others).toList())
+                .start();
+        assertHas(worker.await("runs "), "bdb0278");
+        return worker;
+    }
+
+    private void signalAll(String name) {
+        IntStream.range(0, 20).forEach(i -> awaitReason("o" + i, "the signal '" + name + "'"));
+        IntStream.range(0, 20).forEach(i -> assertTrue(durable.signal("o" + i, name, name)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitingParentsFinish(boolean onPostgres) throws Exception {
+        database = onPostgres ? TestDatabase.postgres() : database;
+        scripts.define("order", Released::order);
+        waitingBytes = 0;
+        try (ChildJvm first = startReleased()) {
+            start(0, _ -> {});
+            IntStream.range(0, 20).forEach(i -> durable.submit("o" + i, ScriptsCalls.repeatable("order")));
+            signalAll("a");
+            first.terminateAndWait();
+        }
+        start();
+        Await.until(() -> database.count("$queue WHERE state = 'ready' AND waiting LIKE '%signal ''b''%'") == 20);
+        try (ChildJvm second = startReleased()) {
+            Await.until(() -> durable.operator().counts().workers().equals(List.of("local", "local (2)")));
+            // Signals whose notices that release has deleted.
+            database.sql("UPDATE $waits SET value = '\"b\"' WHERE kind = 'signal' AND name = 'b'");
+            signalAll("c");
+            second.terminateAndWait();
+        }
+        for (int i = 0; i < 20; i++) {
+            assertEquals("charge done, a done, b done, c done", join("o" + i));
+        }
+        assertEquals(0, scripts.starts("charge"));
+        assertEquals(100, database.count("$outcomes"));
+    }
+}
