@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import dev.hypha.spring.internal.ManagedRuntime;
 import dev.hypha.spring.internal.NodeReadiness;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -86,7 +87,7 @@ final class Boot3HealthAutoConfiguration {
         }
 
         private Object health() throws ReflectiveOperationException {
-            Optional<String> reason = runtime.whyNotReady();
+            Optional<String> reason = ManagedRuntime.whyUnhealthy(runtime);
             Map<String, ?> details = reason.isPresent()
                     ? Map.of("reason", reason.get())
                     : Map.of("node", runtime.self().id().name(), "workers", NodeReadiness.workers(runtime));

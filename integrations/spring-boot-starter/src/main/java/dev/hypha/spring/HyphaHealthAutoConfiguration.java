@@ -1,5 +1,6 @@
 package dev.hypha.spring;
 
+import dev.hypha.spring.internal.ManagedRuntime;
 import dev.hypha.spring.internal.NodeReadiness;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -29,7 +30,7 @@ public final class HyphaHealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "hyphaHealthIndicator")
     HealthIndicator hyphaHealthIndicator(HyphaRuntime runtime) {
-        return () -> runtime.whyNotReady()
+        return () -> ManagedRuntime.whyUnhealthy(runtime)
                 .map(reason -> Health.outOfService().withDetail("reason", reason))
                 .orElseGet(() -> Health.up()
                         .withDetail("node", runtime.self().id().name())

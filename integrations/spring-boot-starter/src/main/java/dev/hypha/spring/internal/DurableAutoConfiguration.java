@@ -4,6 +4,7 @@ import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOptions;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -32,8 +33,9 @@ public final class DurableAutoConfiguration {
     }
 
     @Bean
-    ManagedDurable hyphaManagedDurable(DurableLauncher launcher) {
-        return new ManagedDurable(launcher);
+    ManagedDurable hyphaManagedDurable(
+            DurableLauncher launcher, ManagedRuntime runtime, ConfigurableListableBeanFactory beans) {
+        return new ManagedDurable(launcher, runtime, () -> DeclaredSchedule.of(beans));
     }
 
     @Bean

@@ -1,21 +1,29 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.durable.Durable;
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spring.HyphaRuntime;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
 /// Opens the store right after the node has started, or when a call that arrives earlier needs it.
 final class ManagedDurable implements SmartLifecycle {
     private final DurableLauncher launcher;
+    private final ManagedRuntime runtime;
+    private final Supplier<List<DeclaredSchedule>> schedules;
     private volatile @Nullable Durable durable;
-    private volatile boolean isRunning;
+    private volatile @Nullable BackgroundLoop watch;
     private boolean wasStarted;
 
-    ManagedDurable(DurableLauncher launcher) {
+    ManagedDurable(DurableLauncher launcher, ManagedRuntime runtime, Supplier<List<DeclaredSchedule>> schedules) {
+        this.runtime = runtime;
+        this.schedules = schedules;
         this.launcher = launcher;
     }
 
@@ -53,19 +61,20 @@ final class ManagedDurable implements SmartLifecycle {
             durable = null; // a context that starts again has a new node
         }
         wasStarted = true;
-        var _ = launched();
-        isRunning = true;
+        List<DeclaredSchedule> declared = schedules.get();
+        watch = DurableStoreWatch.start(runtime, launched(), declared);
     }
 
     /// The store closes with the node, after its drain.
     @Override
     public void stop() {
-        isRunning = false;
+        Optional.ofNullable(watch).ifPresent(BackgroundLoop::close);
+        watch = null;
     }
 
     @Override
     public boolean isRunning() {
-        return isRunning;
+        return watch != null;
     }
 
     @Override

@@ -43,6 +43,13 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     /// Complete except while the node is being launched.
     private volatile CompletableFuture<Boolean> launched = CompletableFuture.completedFuture(true);
 
+    private volatile Optional<StoreProblem> storeProblem = Optional.empty();
+
+    /// Why the store of durable calls cannot be used.
+    ///
+    /// @param ofSetUp false for an outage, which must not take all replicas out of service at once
+    record StoreProblem(String text, boolean ofSetUp) {}
+
     /// Starts nothing yet.
     public ManagedRuntime(
             NodeLauncher launcher, NodeReadiness readiness, HyphaSettings settings, ApplicationEventPublisher events) {
@@ -155,7 +162,23 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     @Override
     public Optional<String> whyNotReady() {
         @Nullable DistributedRuntime current = node;
-        return current == null ? Optional.of("the node has not started") : readiness.whyNot(current);
+        return current == null
+                ? Optional.of("the node has not started")
+                : readiness
+                        .whyNot(current)
+                        .or(() -> storeProblem.filter(StoreProblem::ofSetUp).map(StoreProblem::text));
+    }
+
+    void reportStore(Optional<StoreProblem> problem) {
+        storeProblem = problem;
+    }
+
+    /// Explains why a node is not ready, or cannot reach its store of durable calls.
+    public static Optional<String> whyUnhealthy(HyphaRuntime runtime) {
+        return runtime.whyNotReady()
+                .or(() -> runtime instanceof ManagedRuntime own
+                        ? own.storeProblem.map(StoreProblem::text)
+                        : Optional.empty());
     }
 
     @Override

@@ -50,6 +50,7 @@ final class RollbackListener implements TransactionExecutionListener {
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
+        CommitMark.addTo(transaction);
         if (!writesForACall(transaction)) {
             putInterruptAside(transaction);
             return;

@@ -21,12 +21,12 @@ record SpringTransactions(DataSource source) implements DurableOptions.Transacti
         return DurableOptions.dataSource(source).joining(new SpringTransactions(source));
     }
 
-    /// A listener that runs after the commit still has the connection, but no synchronization. Nothing would commit
-    /// what it writes there.
+    /// Code that runs after the commit still has the connection, but nothing would commit what it writes there.
     @Override
     public Optional<Connection> current() {
         return TransactionSynchronizationManager.isActualTransactionActive()
                         && TransactionSynchronizationManager.isSynchronizationActive()
+                        && !CommitMark.isSet()
                         && TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder
                 ? Optional.of(holder.getConnection())
                 : Optional.empty();
