@@ -87,7 +87,7 @@
           </annotationProcessorPaths>
         </configuration>
         <executions>
-          <!-- What is different in the next version of the billing sample. By the goal for tests, as the other takes
+          <!-- What is different in the next versions of some samples. By the goal for tests, as the other takes
                its output for the module's. -->
           <execution>
             <id>upgraded</id>

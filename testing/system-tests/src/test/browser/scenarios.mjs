@@ -85,6 +85,8 @@ const scenarios = {
     await page.getByRole("heading", { name: "refund/13 cancelled" }).waitFor();
     await press("Delete");
     await link("refund/12").click();
+    await page.getByRole("row", { name: /approved signal waiting/ }).getByRole("img").waitFor();
+    await inspect(page, "durable-timeline");
     await page.getByLabel("Value of approved").fill("true");
     await page.setViewportSize({ width: 375, height: 800 });
     await inspect(page, "durable-phone");

@@ -57,6 +57,8 @@ public final class DurableSpeed {
                     List.of(arguments).contains("--short"));
             speed.throughput();
             speed.latency();
+            DurableSleepers.measure(
+                    url, Size.of(Integer.getInteger("hypha.bench.sleepers", speed.isShort ? 50_000 : 1_000_000), 20));
         }
     }
 

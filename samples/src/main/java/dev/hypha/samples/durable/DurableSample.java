@@ -46,16 +46,20 @@ public final class DurableSample {
 
     /// Runs the sample, and exits with 1 if an order is wrong.
     ///
-    /// @param arguments none
+    /// @param arguments `--upgrade` for [DurableUpgrade]
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length > 0) {
-            System.out.println("Usage: hypha sample durable");
+        boolean upgrade = List.of(arguments).equals(List.of("--upgrade"));
+        if (arguments.length > 0 && !upgrade) {
+            System.out.println("Usage: hypha sample durable [--upgrade]");
+            System.out.println(
+                    "  --upgrade   deploy changed code and cancel some orders, instead of killing all processes");
             System.exit(arguments[0].matches("-h|--help") ? 0 : 2);
         }
         Path folder = Files.createTempDirectory("hypha-durable");
         List<String> faults;
         try (DistributedRuntime runtime = LocalRuntime.start()) {
-            faults = new DurableSample(folder, runtime).run();
+            DurableSample sample = new DurableSample(folder, runtime);
+            faults = upgrade ? sample.upgrade() : sample.run();
         } finally {
             Folders.delete(folder);
         }
@@ -63,8 +67,10 @@ public final class DurableSample {
         if (!faults.isEmpty()) {
             System.exit(1);
         }
-        System.out.println(
-                "each of " + OrderDesk.ORDERS + " orders has exactly one outcome, and no finished step ran again");
+        System.out.println("each of " + OrderDesk.ORDERS
+                + (upgrade
+                        ? " orders is either charged and shipped once, or refunded"
+                        : " orders has exactly one outcome, and no finished step ran again"));
     }
 
     private List<String> run() throws IOException, InterruptedException {
@@ -96,12 +102,24 @@ public final class DurableSample {
         return faults(finished);
     }
 
+    private List<String> upgrade() throws IOException, InterruptedException {
+        System.out.println("Starting two workers ...");
+        try (Workers workers = startWorkers()) {
+            return new DurableUpgrade(durable, new Books(folder.resolve("books").toString()), workerOption())
+                    .run(workers);
+        }
+    }
+
+    private String workerOption() throws IOException {
+        return "--config="
+                + Files.write(folder.resolve("node.properties"), List.of("durable.path=" + store, "durable.lease=5s"));
+    }
+
     private Workers startWorkers() throws IOException, InterruptedException {
-        Path config =
-                Files.write(folder.resolve("node.properties"), List.of("durable.path=" + store, "durable.lease=5s"));
+        String option = workerOption();
         Workers workers = Workers.of(WorkerMain.class, "durable");
-        workers.add("--config=" + config);
-        workers.add("--config=" + config);
+        workers.add(option);
+        workers.add(option);
         workers.awaitReady();
         return workers;
     }
@@ -112,7 +130,7 @@ public final class DurableSample {
                 .start();
     }
 
-    private static boolean await(BooleanSupplier condition) throws InterruptedException {
+    static boolean await(BooleanSupplier condition) throws InterruptedException {
         for (long begun = System.nanoTime(); System.nanoTime() - begun < PATIENCE.toNanos(); Thread.sleep(100)) {
             if (condition.getAsBoolean()) {
                 return true;

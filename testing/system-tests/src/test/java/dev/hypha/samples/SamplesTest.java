@@ -1,5 +1,6 @@
 package dev.hypha.samples;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -198,5 +199,14 @@ class SamplesTest {
             System.setOut(before);
         }
         return printed.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
+    }
+
+    @Test
+    @Timeout(600)
+    @Tag("process")
+    void durableOrdersAreShippedOrRefundedThroughADeployment() throws Exception {
+        assertHas(
+                SampleJvms.start(Samples.class, "durable", "--upgrade").endsWith(0),
+                "each of 100 orders is either charged and shipped once, or refunded");
     }
 }

@@ -28,12 +28,15 @@ public final class DurableGroup implements CommandGroup {
                 .add("ls", _ -> new DurableViews.Listing(surroundings))
                 .alias("list", "ls")
                 .add("describe", _ -> new DurableViews.Describe(surroundings))
+                .add("timeline", _ -> new DurableViews.Timeline(surroundings))
                 .add("retry", _ -> new DurableOrders.RetryFailed(surroundings))
                 .add("cancel", _ -> new DurableOrders.Cancel(surroundings))
                 .add("delete", _ -> new DurableOrders.Delete(surroundings))
                 .add("signal", _ -> new DurableOrders.Signal(surroundings))
+                .add("reschedule", _ -> new DurableOrders.Reschedule(surroundings))
                 .add("pause", _ -> new DurableOrders.Pause(surroundings))
                 .add("resume", _ -> new DurableOrders.Resume(surroundings))
+                .add("schema", _ -> new DurableSchemaCommand())
                 .below(new CommandLine(new Calls()));
     }
 

@@ -9,6 +9,10 @@ import dev.hypha.durable.CallState;
 import dev.hypha.durable.CallStatus;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.DurableOperator;
+import dev.hypha.spi.internal.Durations;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,7 +81,7 @@ final class DurableOrders {
             try {
                 return give(operator, id)
                         ? Optional.empty()
-                        : Optional.of("the call '" + id + "' has already succeeded or been cancelled");
+                        : Optional.of("the call '" + id + "' has already succeeded or been cancelled, or refuses it");
             } catch (DurableException e) {
                 if (e.kind() == DurableException.Kind.UNAVAILABLE || e.kind() == DurableException.Kind.UNUSABLE) {
                     throw e;
@@ -89,26 +93,36 @@ final class DurableOrders {
 
     @Command(name = "retry", description = "Runs failed or cancelled calls again. Finished steps do not repeat.")
     static final class RetryFailed extends ForCalls {
+        @Option(names = "--force", description = "Also if later steps or compensations may have undone work.")
+        private boolean force;
+
         RetryFailed(Surroundings surroundings) {
             super(surroundings, "retried");
         }
 
         @Override
         boolean give(DurableOperator operator, String id) {
-            operator.retry(id);
+            if (force) {
+                operator.forceRetry(id);
+            } else {
+                operator.retry(id);
+            }
             return true;
         }
     }
 
     @Command(name = "cancel", description = "Cancels calls and their steps. One that runs may still succeed.")
     static final class Cancel extends ForCalls {
+        @Option(names = "--force", description = "Also after refuseCancel, and without running a waiting parent again.")
+        private boolean force;
+
         Cancel(Surroundings surroundings) {
             super(surroundings, "cancelled");
         }
 
         @Override
         boolean give(DurableOperator operator, String id) {
-            return operator.cancel(id);
+            return force ? operator.forceCancel(id) : operator.cancel(id);
         }
     }
 
@@ -145,6 +159,12 @@ final class DurableOrders {
         @Option(names = "--text", description = "The value is a text, also if it looks like JSON.")
         private boolean isText;
 
+        @Option(
+                names = "--key",
+                paramLabel = "KEY",
+                description = "Send a message of the topic NAME, which may have one for each key.")
+        private Optional<String> key = Optional.empty();
+
         Signal(Surroundings surroundings) {
             super(surroundings);
         }
@@ -152,13 +172,47 @@ final class DurableOrders {
         @Override
         int run(DurableOperator operator) {
             JsonNode typed = isText ? RecordJson.of(value) : RecordJson.typed(value);
-            boolean counts = operator.signal(id, name, typed.isTextual() ? typed.toString() : value);
+            String json = typed.isTextual() ? typed.toString() : value;
+            boolean counts =
+                    key.isPresent() ? operator.send(id, name, key.get(), json) : operator.signal(id, name, json);
             say(
                     Map.of("counts", counts),
                     counts
                             ? "sent"
                             : "not sent: '" + name + "' already has another value, or its wait or the call has ended");
             return counts ? OK : NOT_WELL;
+        }
+    }
+
+    @Command(name = "reschedule", description = "Gives a call that has not started another time.")
+    static final class Reschedule extends DurableCommand {
+        @Parameters(index = "0", paramLabel = "ID", description = "The id of the call.")
+        private String id = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "WHEN",
+                description = "A delay such as 2h or 0s, or a time such as 2030-05-01T09:00+02:00.")
+        private String when = "";
+
+        Reschedule(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            Instant due;
+            try {
+                due = when.contains(":")
+                        ? OffsetDateTime.parse(when).toInstant()
+                        : operator.counts().now().plus(Durations.parse(when));
+            } catch (DateTimeException | IllegalArgumentException e) {
+                throw wrong("'" + when
+                        + "' is neither a delay such as 2h nor a time with its offset, such as 2030-05-01T09:00+02:00");
+            }
+            boolean moved = operator.reschedule(id, due);
+            say(Map.of("moved", moved), moved ? "due at " + time(due) : "not moved: the call has started or failed");
+            return moved ? OK : NOT_WELL;
         }
     }
 

@@ -217,4 +217,29 @@ final class DurableViews {
             table.print(out());
         }
     }
+
+    @Command(name = "timeline", description = "Lists the steps, waits and compensations of a call with their times.")
+    static final class Timeline extends DurableCommand {
+        @Parameters(paramLabel = "ID", description = "The id of a call or of a step.")
+        private String id = "";
+
+        Timeline(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(DurableOperator operator) {
+            DurableOperator.Timeline timeline = operator.timeline(id);
+            Table table = new Table("KIND", "NAME", "STATE", "BEGAN", "ENDED");
+            timeline.activities()
+                    .forEach(it -> table.add(
+                            it.kind(),
+                            DisplayText.line(it.name()),
+                            it.state(),
+                            it.began().map(DurableCommand::time).orElse("-"),
+                            it.ended().map(DurableCommand::time).orElse("-")));
+            print(timeline, () -> table.print(out()));
+            return OK;
+        }
+    }
 }

@@ -85,6 +85,12 @@ record DurableRoutes(DurableOperator operator, ConsolePart.Events events) {
                         .answers(
                                 DurableDetails.class,
                                 translated(request -> DurableDetails.of(details(request, request.get(ID))))),
+                Route.get("/durable/timeline", "Lists the steps, waits and compensations of a call with their times.")
+                        .query(ID)
+                        .answers(
+                                DurableTimeline.class,
+                                translated(request ->
+                                        DurableTimeline.of(as(request).timeline(request.get(ID))))),
                 order(
                         "retry",
                         "Runs a failed or cancelled call again.",

@@ -1,7 +1,7 @@
 import { html, useApi, post, go, withQuery, count, date, duration, short, Action, Badge, Empty, Facts, Form, Loaded, Table } from "hypha";
 
 const STATES = ["delayed", "queued", "running", "waiting", "succeeded", "failed", "cancelled"];
-const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn" };
+const TONES = { succeeded: "good", running: "good", failed: "bad", queued: "warn", received: "good" };
 
 const State = ({ of }) => html`<${Badge} state=${of} tone=${TONES[of] ?? "plain"} />`;
 const Link = ({ id, children }) => html`<a href="#/${withQuery("durable", { id })}">${children ?? id}</a>`;
@@ -94,6 +94,7 @@ function Call({ id }) {
         <p>${failure.code} ${failure.message}</p>
         ${failure.stackTrace && html`<pre tabindex="0">${failure.stackTrace}</pre>`}
       </section>`}
+      <${Timeline} id=${id} status=${status} />
       ${steps.length > 0 && html`<section>
         <h2>Steps</h2>
         <${Table} label="Steps" rows=${steps} id=${(step) => step.name} columns=${["Step", "Function", "State"]}
@@ -109,17 +110,48 @@ function Call({ id }) {
     <//>`;
 }
 
+function Timeline({ id, status }) {
+  const { activities = [], now } = useApi("durable/timeline", { id }).data ?? {};
+  if (activities.length === 0) return null;
+  const endOf = (it) => Date.parse(it.ended ?? now);
+  const begin = Date.parse(status.submitted);
+  const end = Math.max(begin + 1, ...activities.filter((it) => it.began).map(endOf));
+  const width = (millis) => ({ width: `${(100 * millis) / (end - begin)}%` });
+  return html`<section>
+    <h2>Timeline</h2>
+    <${Table} label="Timeline" layout="even" rows=${activities} id=${(it) => `${it.kind} ${it.name}`} columns=${["Name", "Kind", "State", "Time", "Timeline"]}
+      cells=${(it) => {
+        const millis = Math.max(0, endOf(it) - Date.parse(it.began));
+        const label = it.began && `from ${date(it.began)}${it.ended ? ` to ${date(it.ended)}` : ""}`;
+        return [
+          it.id ? html`<${Link} id=${it.id}>${it.name}<//>` : it.name,
+          it.kind === "first" ? "first of several" : it.kind,
+          html`<${State} of=${it.state} />`,
+          it.began && duration(millis / 1000),
+          it.began && html`<span class="bar" role="img" aria-label=${label} title=${label}>
+            <i class="ran ${it.id ? TONES[it.state] ?? "plain" : "plain"}" style=${width(millis)} /><i style=${width(end - endOf(it))} />
+          </span>`,
+        ];
+      }} />
+  </section>`;
+}
+
 function Signal({ id, name }) {
   return html`<${Form} button="Send" send=${({ json }) => post("durable/signal", { id, name, json })}>
     <label>Value of ${name}, in JSON <input name="json" required /></label>
   <//>`;
 }
 
+async function cancel(id) {
+  const { changed } = await post("durable/cancel", { id });
+  if (!changed) throw new Error("The call has ended, or refuses to be cancelled; see 'hypha durable cancel --force'.");
+}
+
 function Buttons({ id, state }) {
   const hasEnded = ["succeeded", "failed", "cancelled"].includes(state);
   return html`<div class="row">
     ${hasEnded && state !== "succeeded" && html`<${Action} run=${() => post("durable/retry", { id })}>Run again<//>`}
-    ${(!hasEnded || state === "failed") && html`<${Action} danger confirm="Cancel this call and its steps?" run=${() => post("durable/cancel", { id })}>Cancel<//>`}
+    ${(!hasEnded || state === "failed") && html`<${Action} danger confirm="Cancel this call and its steps?" run=${() => cancel(id)}>Cancel<//>`}
     ${hasEnded && html`<${Action} danger confirm="Delete this call? Its id can then run again."
       run=${async () => { await post("durable/delete", { id }); go("durable"); }}>Delete<//>`}
   </div>`;

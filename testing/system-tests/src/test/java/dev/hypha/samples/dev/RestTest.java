@@ -1,5 +1,6 @@
 package dev.hypha.samples.dev;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -479,6 +480,7 @@ class RestTest {
         curl.await(
                 "/durable/call?id=refund/12",
                 it -> it.at("/status/state").asText().equals("succeeded"));
+        assertHas(curl.get("/durable/timeline?id=refund/12").toString(), "approved", "received");
     }
 
     private static void nodes() throws Exception {

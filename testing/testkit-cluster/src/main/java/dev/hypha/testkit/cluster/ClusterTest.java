@@ -48,6 +48,11 @@ public @interface ClusterTest {
     /// @return the seed; 0 for a different one in each run
     long seed() default 0;
 
+    /// Whether each durable parent is restarted after each of its operations: see [DurableClock#restartParents].
+    ///
+    /// @return true to fail the test if a parent then acts differently
+    boolean restartParents() default false;
+
     /// Additional configuration of the nodes, such as labels and bound objects.
     ///
     /// @return a class with a constructor without parameters that is accessible from the test

@@ -30,6 +30,11 @@ final class ClusterTestExtension implements BeforeEachCallback, AfterEachCallbac
         TestCluster cluster = TestCluster.start(
                 wanted.nodes(), wanted.transport(), seed(wanted), ReflectionSupport.newInstance(wanted.setup()));
         context.getStore(NAMESPACE).put(TestCluster.class, cluster);
+        if (wanted.restartParents()) {
+            DurableClock clock = DurableClock.start(cluster);
+            context.getStore(NAMESPACE).put(DurableClock.class, clock);
+            clock.restartParents();
+        }
     }
 
     /// The annotation of the method, or of the nearest enclosing class that has one.

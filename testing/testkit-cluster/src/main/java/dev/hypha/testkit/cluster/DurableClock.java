@@ -1,9 +1,12 @@
 package dev.hypha.testkit.cluster;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.DurableOptions;
+import dev.hypha.durable.internal.DurableService;
 import dev.hypha.durable.internal.TestClock;
+import dev.hypha.durable.internal.worker.RestartCheck;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,11 +27,16 @@ public final class DurableClock implements AutoCloseable {
 
     private final TestCluster cluster;
     private final Optional<Path> folder;
+    private final RestartCheck restarts = new RestartCheck();
+    private volatile boolean restartsParents;
 
     private DurableClock(TestCluster cluster, DurableOptions options, Optional<Path> folder) {
         this.cluster = cluster;
         this.folder = folder;
-        cluster.addToNodes(node -> Durable.start(node, options));
+        cluster.addToNodes(node -> {
+            checkRestartsIfAsked(node);
+            Durable.start(node, options);
+        });
     }
 
     /// Gives all nodes, also those that restart, a new SQLite store with a lease of 5 s.
@@ -52,6 +60,19 @@ public final class DurableClock implements AutoCloseable {
     /// @return the clock
     public static DurableClock start(TestCluster cluster, DurableOptions options) {
         return new DurableClock(cluster, options.lease(LEASE), Optional.empty());
+    }
+
+    /// Restarts each parent after each of its steps, waits and requests from now on. One that then acts differently,
+    /// such as by a clock or a random number outside a step, fails with `HYP-DUR-021`, and so does [#close].
+    public void restartParents() {
+        restartsParents = true;
+        cluster.runtimes().forEach(this::checkRestartsIfAsked);
+    }
+
+    private void checkRestartsIfAsked(DistributedRuntime node) {
+        if (restartsParents) {
+            DurableService.of(node).checkRestarts(restarts);
+        }
     }
 
     /// The time of the store.
@@ -98,6 +119,8 @@ public final class DurableClock implements AutoCloseable {
     }
 
     /// Deletes the store, if it is a temporary one.
+    ///
+    /// @throws AssertionError if a parent has acted differently after a [restart][#restartParents]
     @Override
     public void close() {
         if (folder.isPresent()) {
@@ -106,6 +129,9 @@ public final class DurableClock implements AutoCloseable {
             } catch (IOException e) {
                 // It is in the temporary folder.
             }
+        }
+        if (!restarts.findings().isEmpty()) {
+            throw new AssertionError("HYP-DUR-021 " + String.join("\n", restarts.findings()));
         }
     }
 }
