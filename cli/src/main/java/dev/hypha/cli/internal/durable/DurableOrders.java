@@ -160,7 +160,7 @@ final class DurableOrders {
         private boolean isText;
 
         @Option(
-                names = "--key",
+                names = "--message-key",
                 paramLabel = "KEY",
                 description = "Send a message of the topic NAME, which may have one for each key.")
         private Optional<String> key = Optional.empty();
