@@ -17,5 +17,7 @@ checkpoint:
 jobs: # they continue after all nodes were down
   store: file
   path: /data/checkpoints
+units: # off until trusted-keys has the key of "hypha unit keygen"
+  folder: /var/lib/hypha/units
 metrics:
   listen: 0.0.0.0:9464

@@ -14,6 +14,13 @@
 - op: add
   path: /spec/template/spec/containers/0/env/-
   value: {name: HYPHA_COORDINATION_FOLDER, value: "/var/lib/hypha/raft"}
+# Units are off until units.trusted-keys is set. They leave half of the volume to Raft.
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value: {name: HYPHA_UNITS_FOLDER, value: "/var/lib/hypha/units"}
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value: {name: HYPHA_UNITS_DISK_BYTES, value: "1000000000"}
 - op: add
   path: /spec/template/spec/containers/0/env/-
   value: {name: HYPHA_COORDINATION_LISTEN, value: "tcp://$(POD_IP):7201"}

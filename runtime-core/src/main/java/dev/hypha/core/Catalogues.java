@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 
 /// Finds the functions that a node can call, with the context class loader of the starting thread and with the class
-/// loader of Hypha.
 public final class Catalogues {
     private Catalogues() {}
 
@@ -35,7 +34,7 @@ public final class Catalogues {
 
     /// The context class loader of functions: the first one that is searched.
     static ClassLoader context() {
-        return Services.loaders(Catalogue.class).getFirst();
+        return Services.loadersWithUnit(Catalogue.class).getFirst();
     }
 
     private static List<WireCodec<?>> codecs() {
@@ -48,7 +47,7 @@ public final class Catalogues {
 
     private static <T> List<T> load(Class<T> service) {
         try {
-            return Services.load(service);
+            return Services.loadWithUnit(service);
         } catch (ServiceConfigurationError e) {
             throw new IllegalStateException(
                     "HYP-RUN-007 the list META-INF/services/" + service.getName() + " does not fit the classes ("

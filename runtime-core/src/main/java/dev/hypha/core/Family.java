@@ -15,16 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The unfinished calls that a running call has spawned, its open ends of channels, and the actions to run when it is
-/// asked to stop.
 ///
 /// The children form a doubly linked list through the calls themselves, so that a million of them need no
-/// more memory.
 final class Family {
     private static final int CHILDREN_LISTED_MAX = 100;
 
     private @Nullable SpawnedCall<?> first;
     private @Nullable ChildCounts counts;
     private boolean ended;
+    private List<Runnable> endings = List.of();
     private volatile List<Unit> usedUnits = List.of();
     private boolean requested;
     private KeyedOutcomes.@Nullable Keyed keyed;
@@ -228,6 +227,7 @@ final class Family {
         }
         cancelChildren();
         leaveUnits();
+        runEndings();
         for (ChannelEnd each : open) {
             each.ownerEnded();
         }
@@ -325,5 +325,25 @@ final class Family {
             usedUnits = List.of();
             used.forEach(Unit::leave);
         }
+    }
+
+    /// Runs an action at the end of the call.
+    ///
+    /// @return false if the call has this action already, or has ended
+    synchronized boolean atEnd(Runnable action) {
+        if (ended || endings.contains(action)) {
+            return false;
+        }
+        endings = Stream.concat(endings.stream(), Stream.of(action)).toList();
+        return true;
+    }
+
+    private void runEndings() {
+        List<Runnable> all;
+        synchronized (this) {
+            all = endings;
+            endings = List.of();
+        }
+        all.forEach(Runnable::run);
     }
 }

@@ -109,6 +109,12 @@ final class LibraryCallHost implements CallHost {
     }
 
     @Override
+    public boolean whenCallEnds(Runnable action) {
+        return Execution.currentOrNull() instanceof Execution running
+                && running.family().atEnd(action);
+    }
+
+    @Override
     public Optional<TraceContext> currentTrace() {
         @Nullable Listeners listeners = node.events().listeners();
         return listeners == null ? Optional.empty() : listeners.currentTrace();

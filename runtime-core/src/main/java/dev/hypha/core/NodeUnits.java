@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The units of one node: those that it has installed, and the versions that it offers to its callers. Thread safe.
@@ -60,7 +62,17 @@ final class NodeUnits implements UnitHost {
     /// The unit whose code runs on this thread, or has started it.
     Unit ofThisThread() {
         @Nullable Unit unit = Unit.of(Thread.currentThread().getContextClassLoader());
-        return unit == null ? classPath : unit;
+        return unit != null ? unit : installed.isEmpty() || Execution.currentOrNull() != null ? classPath : onStack();
+    }
+
+    /// A thread of the common pool has the loader of the JVM, whoever uses it.
+    private Unit onStack() {
+        return StackWalker.getInstance(
+                        Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES))
+                .walk(frames -> frames.flatMap(each -> Stream.ofNullable(
+                                Unit.of(each.getDeclaringClass().getClassLoader())))
+                        .findFirst())
+                .orElse(classPath);
     }
 
     // ---- calls

@@ -26,7 +26,7 @@ final class SetupFinder {
     /// @throws IllegalStateException `HYP-RUN-008` if one cannot be loaded
     static List<NodeSetup> find() {
         try {
-            return Services.load(NodeSetup.class);
+            return Services.loadWithUnit(NodeSetup.class);
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new IllegalStateException("HYP-RUN-008 " + reason(e), e);
         }
@@ -41,7 +41,7 @@ final class SetupFinder {
 
     private static String reason(Throwable error) {
         try {
-            for (ClassLoader loader : Services.loaders(NodeSetup.class)) {
+            for (ClassLoader loader : Services.loadersWithUnit(NodeSetup.class)) {
                 for (URL list : Collections.list(loader.getResources(LIST))) {
                     for (String name : names(list)) {
                         Optional<String> trouble = trouble(loader, name);

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Data that only some spawned calls need: calls with a deadline, with arguments that are encoded before they are
-/// sent, with a checkpoint, or with more than one attempt.
 final class SpawnExtras {
     private static final Failure NOT_PLACED = new Failure.NotStarted("not placed");
 
@@ -185,6 +184,12 @@ final class SpawnExtras {
     /// failure of that attempt, whatever the reason of the refusal.
     Failure whenUnplaced(Failure refusal) {
         @Nullable Failure ran = lastRun;
+        if (ran instanceof Failure.Threw && refusal.code().equals(NodeUnits.MISSING)) {
+            return new Failure.Incompatible(
+                    NodeUnits.MISSING,
+                    "the call cannot be retried, because " + refusal.message() + ". Its last attempt: " + ran.message(),
+                    true);
+        }
         return ran == null ? refusal : ran;
     }
 

@@ -12,11 +12,13 @@ import java.util.TreeMap;
 ///
 /// @param number the number of the view
 /// @param active the active version by the name of each unit
-record UnitView(long number, List<Destination> nodes, Map<String, String> active) {
+/// @param wasIncomplete whether more offers were expected before `active` was read
+record UnitView(long number, List<Destination> nodes, boolean wasIncomplete, Map<String, String> active) {
     static UnitView of(NodesView<Destination> view) {
         return new UnitView(
                 view.number(),
                 view.candidates(),
+                isIncomplete(view.candidates()),
                 UnitOffers.active(view.candidates().stream().map(each -> each.units)));
     }
 
@@ -31,6 +33,10 @@ record UnitView(long number, List<Destination> nodes, Map<String, String> active
 
     /// Whether a worker is connecting, or has not reported its units yet.
     boolean mayChangeSoon() {
+        return wasIncomplete || isIncomplete(nodes);
+    }
+
+    private static boolean isIncomplete(List<Destination> nodes) {
         return nodes.stream()
                 .anyMatch(each -> each.info().state() == NodeInfo.State.CONNECTING
                         || (each.isUsable() && !each.units.isComplete()));

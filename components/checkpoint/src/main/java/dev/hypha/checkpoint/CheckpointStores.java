@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Opens stores by the names that configuration files use. Finds the kinds of stores on the class path with
-/// [java.util.ServiceLoader].
 ///
 /// `memory` and `file` are always available; `rocksdb`, `redis` and `jdbc` come with the artifacts
 /// `checkpoint-rocksdb`, `checkpoint-redis` and `checkpoint-jdbc`.
@@ -51,7 +50,7 @@ public final class CheckpointStores {
         Map<String, CheckpointStoreProvider> providers = new TreeMap<>();
         // Of two providers with one name, that of a program's own class loader wins, and otherwise the later one.
         ClassLoader own = CheckpointStoreProvider.class.getClassLoader();
-        Services.load(CheckpointStoreProvider.class).stream()
+        Services.loadWithUnit(CheckpointStoreProvider.class).stream()
                 .sorted(Comparator.comparing(each -> !own.equals(each.getClass().getClassLoader())))
                 .forEach(each -> providers.put(each.name(), each));
         CheckpointStoreProvider provider = providers.get(name);

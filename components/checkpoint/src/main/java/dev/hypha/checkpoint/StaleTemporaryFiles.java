@@ -35,7 +35,7 @@ final class StaleTemporaryFiles {
     private void deleteAmong(List<Path> children) throws IOException {
         for (Path child : children) {
             String name = FileCheckpointStore.name(child);
-            if (name.startsWith(TemporaryFile.PREFIX)) {
+            if (TemporaryFile.NAME.matcher(name).matches()) {
                 deleteIfOld(child);
             } else if (CheckpointKey.isSegment(name) && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
                 deleteAmong(files.childrenUnlessDenied(child));

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /// An open temporary file beside the file that it will become. It is flushed and then renamed.
 ///
@@ -17,6 +18,9 @@ import java.util.UUID;
 record TemporaryFile(Path temporary, Path file, FileChannel channel) {
     /// The prefix of its name.
     static final String PREFIX = "~";
+
+    /// Its whole name. Editors begin their own files with the prefix too.
+    static final Pattern NAME = Pattern.compile(PREFIX + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private static final int FOLDER_ATTEMPTS = 100;
 

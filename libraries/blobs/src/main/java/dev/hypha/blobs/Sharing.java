@@ -77,6 +77,17 @@ public final class Sharing {
         return service.values().get(shared);
     }
 
+    /// Ends a value without its [Share], such as one that a function has returned. This needs the permission
+    /// `administer`.
+    ///
+    /// @param value [Shared#key], or the name that [#list] shows
+    /// @return false if no node had it
+    /// @throws dev.hypha.SharedValueException if a worker refuses, or does not answer
+    /// @throws InterruptedException if the thread is interrupted
+    public boolean remove(String value) throws InterruptedException {
+        return service.remove(value);
+    }
+
     /// Asks all workers for their copies. This needs the permission `read-state`.
     ///
     /// @return the copies, and the workers that have not answered

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The programs that jobs can name: the Graphalytics kernels, and those that [AlgorithmProvider]s on the class path
-/// provide.
 final class Algorithms {
     private static final int PAGE_RANK_ITERATIONS = 20;
     private static final int CDLP_ITERATIONS = 10;
@@ -51,7 +50,7 @@ final class Algorithms {
         }) {
             all.put(each.name(), each);
         }
-        Services.load(AlgorithmProvider.class).forEach(each -> all.putIfAbsent(each.name(), each));
+        Services.loadWithUnit(AlgorithmProvider.class).forEach(each -> all.putIfAbsent(each.name(), each));
         return all;
     }
 

@@ -2,6 +2,7 @@ package dev.hypha.graph;
 
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -13,21 +14,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes results as text, `id value` on each line: a file `part-00000` for each partition, and an empty file
-/// `_SUCCESS` when all partitions are there. Doubles are written so that reading them gives the same value;
-/// unreachable vertices have `9223372036854775807` or `Infinity`, as LDBC Graphalytics requires.
 ///
 /// Partitions are written below `.staging`, and moved to their final places when the last one is complete. So a job
-/// that fails leaves the results of the previous job unchanged. The move also deletes the results of other jobs,
-/// including partitions that this job does not have. If `_SUCCESS` exists, all parts belong to one job; while it is
-/// missing, they may not. If two jobs write into one directory, the results of the one that ends last remain. The
-/// file system must support locks, and workers on several nodes must see the same directory.
+///
+/// Files of other programs that have such names are moved to a folder `_replaced-...`.
 ///
 /// All results are on the disk before `_SUCCESS` is written: this order holds after a power loss too.
 ///
@@ -37,6 +36,10 @@ import java.util.stream.Stream;
 public record FileSink(Path directory) implements GraphSink {
     private static final String COMPLETE = "_SUCCESS";
     private static final String STAGING = ".staging";
+
+    /// Says that no job has published here yet.
+    private static final String UNUSED = "unused";
+
     private static final Pattern NAME = Pattern.compile("part-(\\d{5,})");
 
     /// Needed because a lock on a file belongs to the process, not to a thread.
@@ -54,6 +57,9 @@ public record FileSink(Path directory) implements GraphSink {
     public Writer open(Part part) throws IOException {
         Path staged = staged(part);
         AtomicFiles.createFolders(staged);
+        if (Files.notExists(directory.resolve(STAGING).resolve("lock"))) {
+            Files.write(directory.resolve(STAGING).resolve(UNUSED), new byte[0]);
+        }
         Path unfinished = staged.resolve(".part-" + UUID.randomUUID() + ".tmp"); // with the rights of any new file
         return new TextWriter(
                 FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -101,6 +107,7 @@ public record FileSink(Path directory) implements GraphSink {
                             StandardOpenOption.WRITE);
                     FileLock _ = file.lock()) {
                 if (isStaged(part)) {
+                    setOthersAside();
                     Files.deleteIfExists(directory.resolve(COMPLETE));
                     AtomicFiles.flushFolderOrWarn(directory);
                     for (int partition = 0; partition < part.partitions(); partition++) {
@@ -116,17 +123,42 @@ public record FileSink(Path directory) implements GraphSink {
         }
     }
 
-    /// Deletes the partitions of a previous job, beginning with the number `partitions`.
-    private void deleteFrom(int partitions) throws IOException {
-        List<Path> present;
+    /// Hadoop and Spark give their files the same names. Those of an earlier job are numbered without a gap.
+    private void setOthersAside() throws IOException {
+        Path unused = directory.resolve(STAGING).resolve(UNUSED);
+        Set<String> others;
         try (Stream<Path> found = Files.list(directory)) {
-            present = found.toList();
+            others = found.map(each -> each.getFileName().toString())
+                    .filter(NAME.asMatchPredicate().or(COMPLETE::equals))
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
-        for (Path each : present) {
-            Matcher name = NAME.matcher(each.getFileName().toString());
-            if (name.matches() && Long.parseLong(name.group(1)) >= partitions) {
-                Files.deleteIfExists(each);
+        if (Files.notExists(unused)) {
+            others.remove(COMPLETE);
+            IntStream.range(0, countParts()).forEach(each -> others.remove(name(each)));
+        }
+        if (!others.isEmpty()) {
+            Path aside = Files.createDirectory(directory.resolve("_replaced-" + UUID.randomUUID()));
+            for (String each : others) {
+                Files.move(directory.resolve(each), aside.resolve(each));
             }
+            NodeLog.of(FileSink.class)
+                    .warn("{} files that no graph job has written are now in {}", others.size(), aside);
+        }
+        Files.deleteIfExists(unused);
+    }
+
+    private int countParts() {
+        int count = 0;
+        while (Files.exists(directory.resolve(name(count)))) {
+            count++;
+        }
+        return count;
+    }
+
+    /// Deletes the partitions of a previous job, down to the number `partitions`.
+    private void deleteFrom(int partitions) throws IOException {
+        for (int each = countParts() - 1; each >= partitions; each--) {
+            Files.deleteIfExists(directory.resolve(name(each)));
         }
     }
 

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 /// Divides the vertices into partitions, the unit of assignment to workers and of checkpoints.
 ///
 /// Every node prepares its own division from the source, so the result must be the same everywhere. Implementations
-/// must be immutable once prepared.
 @FunctionalInterface
 public interface Partitioner {
     /// Prepares the division of a graph.
@@ -62,7 +61,7 @@ public interface Partitioner {
     static Map<String, Partitioner> named() {
         Map<String, Partitioner> named =
                 new TreeMap<>(Map.of("hash", hash(), "range", range(), "edge-balanced", edgeBalanced()));
-        Services.load(PartitionerProvider.class).forEach(each -> named.putIfAbsent(each.name(), each.create()));
+        Services.loadWithUnit(PartitionerProvider.class).forEach(each -> named.putIfAbsent(each.name(), each.create()));
         return named;
     }
 

@@ -25,11 +25,9 @@ import java.util.OptionalLong;
 /// ```
 ///
 /// Registers and locks are those of [dev.hypha.coordination.Coordination], and linearizable. An answer comes once more
-/// than two thirds of the weight have signed the state behind it. Each call takes effect at most once.
 ///
-/// Methods block and honour interruption. They throw a [LedgerException] if the ledger refuses, and a
-/// [dev.hypha.coordination.CoordinationException] for a conflict or at their timeout of a minute. Thread safe; ends
-/// with its runtime.
+/// Methods block and honour interruption. They throw a [LedgerException] if the ledger refuses, and a ZZ33 with its
+/// runtime.
 public interface Ledger {
     /// Returns a ledger whose member is a node of the runtime's cluster. The member need not run yet.
     ///
@@ -208,8 +206,26 @@ public interface Ledger {
     /// @param amount at least 1
     void transfer(String to, long amount) throws InterruptedException;
 
+    /// Does the same once for an id, so it is safe to repeat after a timeout. The ledger knows the last 100,000 ids
+    /// of each member.
+    ///
+    /// @param id such as the number of an invoice: 1 to 100 of the characters `a-z A-Z 0-9 _ . / : @ -`
+    /// @param to the name of the other member
+    /// @param amount at least 1
+    /// @throws LedgerException if the id belongs to another payment, or a member runs a release without ids
+    default void transfer(String id, String to, long amount) throws InterruptedException {
+        throw new UnsupportedOperationException("transfer");
+    }
+
+    /// Reads the last 10,000 changes of a balance, since all members run a release that records them.
+    ///
+    /// @param member its owner
+    /// @return the oldest first
+    default List<Booking> history(String member) throws InterruptedException {
+        throw new UnsupportedOperationException("history");
+    }
+
     /// Sets how many tokens this member offers as its weight. Tokens that are its weight now stay bound until the next
-    /// roster.
     ///
     /// @param amount from 0 to its balance
     void bond(long amount) throws InterruptedException;
@@ -222,6 +238,17 @@ public interface Ledger {
     /// @param amount at least 1
     /// @return the key of a register in the space `ledger`, whose receipt the other ledger must import
     String send(String ledger, String to, long amount) throws InterruptedException;
+
+    /// Does the same once for an id, like [#transfer(String, String, long)].
+    ///
+    /// @param id that of the payment
+    /// @param ledger the id of the other ledger
+    /// @param to a member of the other ledger
+    /// @param amount at least 1
+    /// @return the same key for each repetition
+    default String send(String id, String ledger, String to, long amount) throws InterruptedException {
+        throw new UnsupportedOperationException("send");
+    }
 
     /// Imports a receipt of a ledger that a [Motion.Trust] has named. Sent tokens are credited the first time.
     ///

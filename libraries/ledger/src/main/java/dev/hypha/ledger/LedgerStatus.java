@@ -11,7 +11,8 @@ import java.util.List;
 /// @param round the last round of commands that it has applied
 /// @param signedRound the last round whose state more than two thirds of the weight have signed
 /// @param roster the members
-/// @param heard those of which it has had news in the last ten seconds, including itself
+/// @param heard those of which it has had news in the last ten seconds, including itself; without a quorum, also
+///     those whose address takes a connection
 /// @param spaces the rules of all spaces
 /// @param open the proposals that are waiting or approved
 public record LedgerStatus(

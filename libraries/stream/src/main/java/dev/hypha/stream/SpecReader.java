@@ -34,7 +34,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the sections of a [StreamSpec], and reports all mistakes together. The constructor reads those that need no
-/// classes of the application.
 final class SpecReader {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -175,7 +174,7 @@ final class SpecReader {
         Options options =
                 new Options(path, value instanceof Map<?, ?> ? Erasure.of(value) : Map.of(key, value), problems::add);
         Map<String, Function<Options, T>> all = new HashMap<>(offered.apply(new BuiltIn()));
-        Services.load(StreamExtension.class)
+        Services.loadWithUnit(StreamExtension.class)
                 .forEach(extension -> offered.apply(extension).forEach(all::putIfAbsent));
         String type = options.text(key);
         if (type.isEmpty()) {

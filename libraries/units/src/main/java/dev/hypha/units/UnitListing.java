@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// What the workers report about their units.
 ///
 /// @param copies by unit, then in the order of deployment, then by node
-/// @param warnings about code that was not unloaded, each with its node
+/// @param warnings about code that was not unloaded, full disks and conflicts
 /// @param off why workers take no units, by node
 /// @param missing the workers that have not answered, with the reason
 public record UnitListing(

@@ -10,10 +10,11 @@ import dev.hypha.units.internal.Requests;
 import dev.hypha.units.internal.Signed;
 import dev.hypha.units.internal.UnitService;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Deploys, activates and removes the units of a cluster. Changes need the permission `administer`, and a key that
-/// the workers trust. Thread safe.
 ///
 /// ```java
 /// DeployKey key = DeployKey.read(Path.of("deploy.key"));
@@ -27,8 +28,10 @@ import java.util.function.Consumer;
 public final class Units {
     private final DistributedRuntime runtime;
     private final Consumer<Progress> progress;
+    private final Optional<String> check;
 
-    private Units(DistributedRuntime runtime, Consumer<Progress> progress) {
+    private Units(DistributedRuntime runtime, Consumer<Progress> progress, Optional<String> check) {
+        this.check = check;
         this.runtime = runtime;
         this.progress = progress;
     }
@@ -38,7 +41,7 @@ public final class Units {
     /// @param runtime a local runtime, a worker or a client
     /// @return an object that needs no closing
     public static Units of(DistributedRuntime runtime) {
-        return new Units(runtime, _ -> {});
+        return new Units(runtime, _ -> {}, Optional.empty());
     }
 
     /// Returns a view that reports uploads, and what a removal waits for.
@@ -46,7 +49,15 @@ public final class Units {
     /// @param listener called by the thread that makes the change
     /// @return the view
     public Units reporting(Consumer<Progress> listener) {
-        return new Units(runtime, listener);
+        return new Units(runtime, listener, check);
+    }
+
+    /// Returns a view that activates a version only if one of its functions succeeds on every worker.
+    ///
+    /// @param function the whole name of one without parameters; it fails by throwing, or by returning false
+    /// @return the view
+    public Units checking(String function) {
+        return new Units(runtime, progress, Optional.of(function));
     }
 
     /// Makes this runtime's own workers trust a key, as `units.trusted-keys` does.
@@ -80,7 +91,7 @@ public final class Units {
     /// @return where it is active
     /// @throws InterruptedException if the thread is interrupted; the version may be active
     public UnitChange activate(String version, DeployKey key) throws InterruptedException {
-        return deployer(key).activate(UnitNames.checked(version), false);
+        return deployer(key).activate(UnitNames.checked(version), false, check);
     }
 
     /// Activates a version like [#activate], even if it breaks the callers of the active one.
@@ -90,7 +101,7 @@ public final class Units {
     /// @return where it is active
     /// @throws InterruptedException if the thread is interrupted; the version may be active
     public UnitChange activateAcceptingChanges(String version, DeployKey key) throws InterruptedException {
-        return deployer(key).activate(UnitNames.checked(version), true);
+        return deployer(key).activate(UnitNames.checked(version), true, check);
     }
 
     /// Waits until no call or job uses a version, and removes it. It is refused while durable calls pin it.
@@ -110,6 +121,14 @@ public final class Units {
     /// @throws InterruptedException if the thread is interrupted
     public UnitListing list() throws InterruptedException {
         return new Requests(runtime).list();
+    }
+
+    /// Asks the workers who has signed the last change of each unit. A unit runs only while they trust that key.
+    ///
+    /// @return public keys, by the names of units
+    /// @throws InterruptedException if the thread is interrupted
+    public Map<String, String> signers() throws InterruptedException {
+        return new Requests(runtime).signers();
     }
 
     private Deployer deployer(DeployKey key) {

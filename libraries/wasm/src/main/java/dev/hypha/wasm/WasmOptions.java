@@ -124,4 +124,12 @@ public final class WasmOptions {
     List<Map.Entry<String, Path>> grantedFiles() {
         return folder.map(GrantedFolder::list).orElse(List.of());
     }
+
+    /// Keeps the imports and the texts of failures the same in all releases, as replicated state machines need
+    /// them.
+    ///
+    /// @return the new options
+    public WasmOptions fixedHost() {
+        return with(Limits.FIXED_HOST, true);
+    }
 }

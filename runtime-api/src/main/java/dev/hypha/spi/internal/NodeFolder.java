@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
-/// can delete what a killed one has left.
 public final class NodeFolder {
     private static final String LOCK = "lock";
 
@@ -37,7 +37,7 @@ public final class NodeFolder {
             if (!Files.isDirectory(parent)) {
                 Files.createDirectories(parent);
             }
-            try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, prefix + "*")) {
+            try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, each -> isTemporary(each, prefix))) {
                 others.forEach(NodeFolder::deleteIfLeft);
             }
             Path path = Files.createTempDirectory(parent, prefix);
@@ -53,6 +53,11 @@ public final class NodeFolder {
             OWN.add(path.getFileName());
             return new NodeFolder(path, lock);
         }
+    }
+
+    /// Whether a name is one that the JDK makes for a temporary file: a prefix and a long random number.
+    public static boolean isTemporary(Path path, String prefix) {
+        return String.valueOf(path.getFileName()).matches(Pattern.quote(prefix) + "\\d{11,20}");
     }
 
     private static void deleteIfLeft(Path folder) {

@@ -1,7 +1,6 @@
 package dev.hypha.security.policy;
 
 /// A policy to start with: everyone with a certificate of the cluster may call all functions, and operators may use
-/// the operators' commands.
 public final class StarterPolicy {
     private StarterPolicy() {}
 
@@ -60,6 +59,12 @@ public final class StarterPolicy {
                     principals: ["spiffe://%1$s/client/operator"]
                     permissions: [read-state, drain, cancel, administer]
                     functions: ["*"]
+
+                  # 'hypha unit deploy' and 'hypha value put' upload by calls.
+                  - name: operators-upload
+                    effect: allow
+                    principals: ["spiffe://%1$s/client/operator"]
+                    functions: ["dev.hypha.units.*", "dev.hypha.blobs.*"]
 
                   # An example of a denial that holds whatever the rules above allow, on some nodes only.
                   # - name: no-tests-in-production

@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /// The temporary folders of [BootJars]. A command deletes its own when it exits. But a node halts, and any process can
-/// be killed; so each holds a lock in its folder, and the next start deletes the folders whose lock is free.
 final class UnpackedFolders {
     private static final String PREFIX = "hypha-boot";
     private static final String LOCK = "lock";
@@ -27,7 +26,8 @@ final class UnpackedFolders {
     /// Makes a new folder, and deletes those that this user's earlier commands have left beside it.
     static Path create(Path parent) throws IOException {
         Path folder = Files.createTempDirectory(parent, PREFIX).toRealPath();
-        try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, PREFIX + "*")) {
+        try (DirectoryStream<Path> others =
+                Files.newDirectoryStream(parent, each -> NodeFolder.isTemporary(each, PREFIX))) {
             for (Path other : others) {
                 try {
                     if (Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))) {

@@ -39,6 +39,7 @@ public final class LedgerGroup implements CommandGroup {
                         .add("reject", _ -> new ProposalCommands.Reject(surroundings))
                         .add("module", _ -> new ProposalCommands.SaveModule(surroundings))
                         .add("balances", _ -> new TokenCommands.Ls(surroundings))
+                        .add("history", _ -> new TokenCommands.History(surroundings))
                         .add("transfer", _ -> new TokenCommands.Transfer(surroundings))
                         .add("bond", _ -> new TokenCommands.Bond(surroundings))
                         .add("send", _ -> new TokenCommands.Send(surroundings))

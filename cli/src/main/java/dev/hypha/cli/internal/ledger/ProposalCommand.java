@@ -71,9 +71,11 @@ abstract class ProposalCommand extends LedgerCommand {
             out().println("approved by " + DisplayText.plain(last.approvals())
                     + (last.rejections().isEmpty() ? "" : "; rejected by " + DisplayText.plain(last.rejections())));
         });
+        boolean isHopeless =
+                last.status() == Proposal.Status.REJECTED && last.rejections().isEmpty();
         return (time.isPresent()
                         ? last.status() == Proposal.Status.COMMITTED
-                        : last.status() != Proposal.Status.REFUSED)
+                        : last.status() != Proposal.Status.REFUSED && !isHopeless)
                 ? OK
                 : NOT_WELL;
     }

@@ -99,17 +99,26 @@ final class ProposeCommands {
 
         @Override
         Proposal proposal(Ledger ledger) throws InterruptedException {
-            Registers<SpaceRules> all = ledger.registers("ledger", SpaceRules.class);
-            Optional<Versioned<SpaceRules>> own = all.get("space/" + space);
-            SpaceRules before = (own.isPresent() ? own : all.get("space/" + SpaceRules.OTHERS))
-                    .map(Versioned::value)
-                    .orElseGet(() -> SpaceRules.open(space));
+            SpaceRules before = present(ledger);
             List<String> named = writers.contains("*") ? List.of() : writers;
-            return ledger.propose(new Motion.SetRules(new SpaceRules(
+            Proposal proposal = ledger.propose(new Motion.SetRules(new SpaceRules(
                     space,
                     writers.isEmpty() ? before.writers() : named,
                     approvals.orElse(before.approvals()),
                     rule(ledger, before))));
+            if (!present(ledger).equals(before) && ledger.reject(proposal.id()).status() == Proposal.Status.WITHDRAWN) {
+                throw new LedgerException(
+                        "HYP-LEDGER-005 the rules of '" + space + "' have changed just now; propose it again");
+            }
+            return proposal;
+        }
+
+        private SpaceRules present(Ledger ledger) throws InterruptedException {
+            Registers<SpaceRules> all = ledger.registers("ledger", SpaceRules.class);
+            Optional<Versioned<SpaceRules>> own = all.get("space/" + space);
+            return (own.isPresent() ? own : all.get("space/" + SpaceRules.OTHERS))
+                    .map(Versioned::value)
+                    .orElseGet(() -> SpaceRules.open(space));
         }
 
         private Optional<SpaceRules.Rule> rule(Ledger ledger, SpaceRules before) throws InterruptedException {
@@ -135,7 +144,7 @@ final class ProposeCommands {
         @Option(
                 names = "--add",
                 paramLabel = "FILE",
-                description = "A newcomer's member.json. It replaces a member of the same name.")
+                description = "A newcomer's member.json. It replaces a member of the same name, and keeps its weight.")
         private List<Path> added = List.of();
 
         @Option(names = "--remove", paramLabel = "MEMBER", description = "A member that leaves.")
@@ -159,7 +168,7 @@ final class ProposeCommands {
             Roster before = ledger.roster();
             Map<String, Member> members = new LinkedHashMap<>();
             Stream.concat(before.members().stream(), added.stream().map(file -> Member.read(resolve(file))))
-                    .forEach(each -> members.put(each.name(), each));
+                    .forEach(each -> members.merge(each.name(), each, NextRoster::replacing));
             Stream.of(removed, weights.keySet(), addresses.keySet())
                     .flatMap(Collection::stream)
                     .filter(name -> !members.containsKey(name))
@@ -175,7 +184,20 @@ final class ProposeCommands {
             if (!staked && next.equals(before.members())) {
                 throw wrong("nothing would change; give --add, --remove, --weight, --address or --by-stake");
             }
-            return ledger.propose(new Motion.ChangeRoster(new Roster(before.number() + 1, next), staked));
+            Roster roster = new Roster(before.number() + 1, next);
+            ledger.registers("ledger", SpaceRules.class).list("space/").all().values().stream()
+                    .map(Versioned::value)
+                    .filter(each -> Math.max(1, each.approvals())
+                            > each.writersIn(roster).size())
+                    .forEach(each -> err().println(
+                                    "hypha: '" + each.space() + "' will have too few writers for a commit, "
+                                            + each.writersIn(roster) + "; propose other rules for it"));
+            return ledger.propose(new Motion.ChangeRoster(roster, staked));
+        }
+
+        /// A new key keeps its member's weight, unless its file asks for more than the default.
+        private static Member replacing(Member old, Member added) {
+            return added.weight() == 1 ? added.withWeight(old.weight()) : added;
         }
 
         private Map<String, Long> bonds(Ledger ledger, Set<String> members) throws InterruptedException {

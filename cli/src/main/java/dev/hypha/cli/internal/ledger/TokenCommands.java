@@ -1,13 +1,16 @@
 package dev.hypha.cli.internal.ledger;
 
+import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
 import dev.hypha.ledger.Account;
+import dev.hypha.ledger.Booking;
 import dev.hypha.ledger.Founding;
 import dev.hypha.ledger.Ledger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,12 +37,43 @@ final class TokenCommands {
         }
     }
 
+    @Command(name = "history", description = "Lists the changes of a member's balance, the oldest first.")
+    static final class History extends LedgerCommand {
+        @Parameters(paramLabel = "MEMBER", arity = "0..1", description = "Whose (default: your own).")
+        private Optional<String> member = Optional.empty();
+
+        History(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        int run(Ledger ledger) throws InterruptedException {
+            String name = member.isPresent() ? member.get() : ledger.status().member();
+            List<Booking> all = ledger.history(name);
+            Table table = new Table("NUMBER", "KIND", "AMOUNT", "BALANCE", "OTHER", "ID");
+            all.forEach(each -> table.add(
+                    "" + each.number(), each.kind(), "" + each.amount(), "" + each.balance(), each.other(), each.id()));
+            return all.isEmpty()
+                    ? print(
+                            all,
+                            "no bookings of " + name
+                                    + "; they are recorded once all members run a release that has them")
+                    : print(all, () -> table.print(out()));
+        }
+    }
+
     abstract static class Payment extends LedgerCommand {
         @Parameters(index = "0", paramLabel = "MEMBER", description = "Who gets them.")
         String to = "";
 
         @Parameters(index = "1", paramLabel = "AMOUNT", description = "A whole number.")
         long amount;
+
+        @Option(
+                names = "--id",
+                paramLabel = "ID",
+                description = "Pay only once for this id, so that it is safe to repeat.")
+        Optional<String> id = Optional.empty();
 
         Payment(Surroundings surroundings) {
             super(surroundings);
@@ -54,7 +88,11 @@ final class TokenCommands {
 
         @Override
         int run(Ledger ledger) throws InterruptedException {
-            ledger.transfer(to, amount);
+            if (id.isPresent()) {
+                ledger.transfer(id.get(), to, amount);
+            } else {
+                ledger.transfer(to, amount);
+            }
             return print(Map.of("to", to, "amount", amount), "transferred " + amount + " to " + to);
         }
     }
@@ -75,7 +113,15 @@ final class TokenCommands {
         @Override
         int run(Ledger ledger) throws InterruptedException {
             Founding other = Founding.read(resolve(founding));
-            String register = "ledger/" + ledger.send(other.id(), to, amount);
+            if (other.roster().member(to).isEmpty()) {
+                err().println(DisplayText.line("hypha: '" + to + "' is none of the founders "
+                        + other.roster().names() + "; the tokens arrive only when " + other.name()
+                        + " has a member of that name"));
+            }
+            String register = "ledger/"
+                    + (id.isPresent()
+                            ? ledger.send(id.get(), other.id(), to, amount)
+                            : ledger.send(other.id(), to, amount));
             return print(
                     Map.of("register", register),
                     "locked " + amount + " for " + to + "; " + other.name()

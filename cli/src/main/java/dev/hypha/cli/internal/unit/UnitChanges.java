@@ -13,6 +13,7 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.units.DeployKey;
 import dev.hypha.units.Deployment;
 import dev.hypha.units.UnitChange;
+import dev.hypha.units.UnitException;
 import dev.hypha.units.Units;
 import dev.hypha.units.UnitsCatalogue;
 import dev.hypha.wasm.WasmOptions;
@@ -20,7 +21,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,6 +32,9 @@ import picocli.CommandLine.Parameters;
 /// The commands that change a unit.
 final class UnitChanges {
     private static final String ACCEPT = "Activate it even if it lacks functions or fields of the active version.";
+
+    private static final String CHECK =
+            "Activate it only if this function without parameters succeeds on every worker.";
 
     private UnitChanges() {}
 
@@ -76,8 +82,9 @@ final class UnitChanges {
             return new Result(unit, what, change.nodes(), change.warnings());
         }
 
-        static Result activate(Units units, String version, DeployKey key, boolean acceptsChanges)
+        static Result activate(Units all, String version, DeployKey key, boolean acceptsChanges, Optional<String> check)
                 throws InterruptedException {
+            Units units = check.map(all::checking).orElse(all);
             return resultOf(
                     version,
                     "active",
@@ -102,6 +109,9 @@ final class UnitChanges {
 
         @Option(names = "--accept-changes", description = ACCEPT)
         private boolean acceptsChanges;
+
+        @Option(names = "--check", paramLabel = "FUNCTION", description = CHECK)
+        private Optional<String> check = Optional.empty();
 
         @Mixin
         private ModuleOptions module = new ModuleOptions();
@@ -129,12 +139,32 @@ final class UnitChanges {
 
         @Override
         Result change(Units units, DeployKey key) throws InterruptedException {
+            if (check.isPresent() && !activates) {
+                throw wrong("--check needs --activate");
+            }
             Deployment deployment = deployment();
             for (Map.Entry<String, String> each : module.settings().entrySet()) {
                 deployment = deployment.setting(each.getKey(), each.getValue());
             }
             Result deployed = resultOf(version, "deployed", units.deploy(deployment, key));
-            return activates ? activate(units, version, key, acceptsChanges) : deployed;
+            if (!activates) {
+                return deployed;
+            }
+            Result active;
+            try {
+                active = activate(units, version, key, acceptsChanges, check);
+            } catch (UnitException e) {
+                deployed.warnings.forEach(
+                        each -> err().println(DisplayText.line("hypha: " + each))); // they may be the cause
+                throw e;
+            }
+            return new Result(
+                    version,
+                    active.change,
+                    active.nodes,
+                    Stream.concat(deployed.warnings.stream(), active.warnings.stream())
+                            .distinct()
+                            .toList());
         }
 
         private Deployment deployment() {
@@ -161,13 +191,16 @@ final class UnitChanges {
         @Option(names = "--accept-changes", description = ACCEPT)
         private boolean acceptsChanges;
 
+        @Option(names = "--check", paramLabel = "FUNCTION", description = CHECK)
+        private Optional<String> check = Optional.empty();
+
         Activate(Surroundings surroundings) {
             super(surroundings);
         }
 
         @Override
         Result change(Units units, DeployKey key) throws InterruptedException {
-            return activate(units, version, key, acceptsChanges);
+            return activate(units, version, key, acceptsChanges, check);
         }
     }
 

@@ -16,6 +16,7 @@ import dev.hypha.units.UnitListing;
 import dev.hypha.units.Units;
 import dev.hypha.units.UnitsCatalogue;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -52,7 +53,7 @@ final class UnitViews {
                                 versions.stream().flatMap(List::stream).toList())
                         .toPrettyString());
             } else {
-                print(versions);
+                print(versions, Units.of(runtime));
             }
             boolean hasFailed = versions.stream()
                     .flatMap(List::stream)
@@ -60,13 +61,13 @@ final class UnitViews {
             return all.missing().isEmpty() && !hasFailed ? OK : NOT_WELL;
         }
 
-        private void warn(String text) {
+        final void warn(String text) {
             err().println(DisplayText.line("hypha: " + text));
         }
 
         abstract List<List<UnitCopy>> select(List<List<UnitCopy>> versions);
 
-        abstract void print(List<List<UnitCopy>> versions);
+        abstract void print(List<List<UnitCopy>> versions, Units units) throws InterruptedException;
 
         static boolean isActive(List<UnitCopy> copies) {
             return copies.stream().anyMatch(UnitCopy::active);
@@ -85,7 +86,7 @@ final class UnitViews {
         }
 
         @Override
-        void print(List<List<UnitCopy>> versions) {
+        void print(List<List<UnitCopy>> versions, Units units) {
             if (versions.isEmpty()) {
                 out().println("no units");
                 return;
@@ -110,6 +111,12 @@ final class UnitViews {
                         Long.toString(copies.stream().mapToLong(UnitCopy::calls).sum()));
             }
             table.print(out());
+            versions.stream()
+                    .flatMap(List::stream)
+                    .filter(each -> !each.trouble().isEmpty())
+                    .map(each -> each.version() + ": " + each.trouble())
+                    .distinct()
+                    .forEach(this::warn);
         }
     }
 
@@ -136,7 +143,7 @@ final class UnitViews {
         }
 
         @Override
-        void print(List<List<UnitCopy>> versions) {
+        void print(List<List<UnitCopy>> versions, Units units) throws InterruptedException {
             List<UnitCopy> copies = versions.getFirst();
             UnitContent content = UnitListing.contentOf(copies);
             Table facts = new Table();
@@ -144,6 +151,8 @@ final class UnitViews {
             facts.add("kind", content.kind());
             facts.add("deployed", content.deployed().toString());
             facts.add("hash", content.hash());
+            Optional.ofNullable(units.signers().get(unit.split(":", 2)[0]))
+                    .ifPresent(key -> facts.add("signed by", key));
             new TreeMap<>(content.options()).forEach((name, value) -> facts.add("option", name + "=" + value));
             content.files().forEach(name -> facts.add("file", name));
             content.functions().forEach(name -> facts.add("function", name));

@@ -19,6 +19,7 @@ public final class ValueGroup implements CommandGroup {
                         .add("put", _ -> new ValueUpload(surroundings))
                         .add("ls", _ -> new ValueListing(surroundings))
                         .alias("list", "ls")
+                        .add("rm", _ -> new ValueRemoval(surroundings))
                         .below(new CommandLine(new Values())));
     }
 

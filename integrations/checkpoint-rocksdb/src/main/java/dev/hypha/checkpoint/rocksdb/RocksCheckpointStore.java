@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -31,15 +32,10 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /// Stores pieces in a RocksDB in its own directory, within this process. It needs no server, and is efficient for
-/// many small pieces.
 ///
 /// Every write is in the log and flushed to the disk when it returns; pieces that are saved together are one write. A
-/// crash loses nothing that was written before. If the log itself is damaged, data after the damage is lost, and data
-/// before it is kept: the previous checkpoint is used then.
 ///
 /// Only one process at a time can open the directory; others are refused. Needs a local file system, not NFS. After a
-/// full disk or a disk error, the next write reopens the database. Calls block in native code, and then also block
-/// the carrier of a virtual thread.
 public final class RocksCheckpointStore extends SealedStore {
     private final Path directory;
     private final RocksSettings settings = new RocksSettings();
@@ -70,6 +66,7 @@ public final class RocksCheckpointStore extends SealedStore {
                 new RocksCheckpointStore(directory.toAbsolutePath().normalize());
         try {
             Files.createDirectories(store.directory);
+            store.refuseFilesOfOthers();
             store.database = store.openDatabase();
         } catch (IOException e) {
             store.close();
@@ -81,6 +78,23 @@ public final class RocksCheckpointStore extends SealedStore {
             throw failure;
         }
         return store;
+    }
+
+    /// RocksDB deletes numbered files that it does not know. Its own numbers have six digits or more.
+    private void refuseFilesOfOthers() throws IOException {
+        String names = (Files.exists(directory.resolve("CURRENT")) ? "\\d{1,5}" : "\\d+") + "\\.(log|sst|ldb|blob)";
+        try (Stream<Path> files = Files.list(directory)) {
+            Optional<Path> other = files.filter(
+                            each -> String.valueOf(each.getFileName()).matches(names))
+                    .findAny();
+            if (other.isPresent()) {
+                close();
+                throw new CheckpointException(
+                        Kind.CORRUPT,
+                        "RocksDB would delete " + other.get()
+                                + ", which belongs to no database there; give the store a directory of its own");
+            }
+        }
     }
 
     private RocksDB openDatabase() throws RocksDBException {

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +72,8 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
     /// Lets slower members get the last events before the freeze.
     private static final Duration LINGER = Duration.ofSeconds(1);
 
+    private static final int CONNECT_MILLIS = 1000;
+
     private final Context context;
     private final Time time;
     private final Map<String, String> settings;
@@ -78,6 +83,7 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
     private volatile Optional<RoundHandler> handler = Optional.empty();
     private volatile Optional<Application> application = Optional.empty();
     private volatile String state = "starting";
+    private volatile List<Member> members = List.of();
     private long lastHashed;
 
     HieroEngine(Context context, Time time, Map<String, String> settings) {
@@ -204,6 +210,7 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
         ((CommittableWritableStates) ofRosters).commit();
         loaded.commitSingletons();
         roster.members().forEach(each -> names.put((long) each.number(), each.name()));
+        members = roster.members();
         lastHashed = initial.getRound();
         return rosters;
     }
@@ -260,7 +267,32 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
 
     @Override
     public List<String> heard() {
-        return handler.map(RoundHandler::heard).orElse(List.of());
+        Set<String> heard = new TreeSet<>(handler.map(RoundHandler::heard).orElse(List.of()));
+        heard.add(context.self().name());
+        if (state.equals("checking")) { // without a quorum nobody makes events, so the members that run are silent too
+            heard.addAll(listening(members.stream()
+                    .filter(each -> !heard.contains(each.name()))
+                    .toList()));
+        }
+        return List.copyOf(heard);
+    }
+
+    private static List<String> listening(List<Member> silent) {
+        List<CompletableFuture<Optional<String>>> answers = silent.stream()
+                .map(each -> CompletableFuture.supplyAsync(
+                                () -> Optional.of(each.name()).filter(_ -> listens(each)), Thread::startVirtualThread)
+                        .completeOnTimeout(Optional.empty(), CONNECT_MILLIS, TimeUnit.MILLISECONDS))
+                .toList();
+        return answers.stream().flatMap(each -> each.join().stream()).toList();
+    }
+
+    private static boolean listens(Member member) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(member.host(), member.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override

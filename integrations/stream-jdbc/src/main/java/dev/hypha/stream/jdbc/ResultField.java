@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.stream.DataType;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -28,10 +29,10 @@ import java.util.stream.Stream;
 /// @param type its type, without an `Optional` around it
 record ResultField(String path, JsonPointer pointer, JavaType type) {
     /// Keeps all digits of numbers.
-    static final JsonMapper JSON = JsonMapper.builder()
+    static final JsonMapper JSON = JacksonCaches.cleared(JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+            .build());
 
     ResultField {
         type = type.hasRawClass(Optional.class) ? type.containedTypeOrUnknown(0) : type;

@@ -48,7 +48,7 @@ final class FormatOptions {
     private static Optional<KafkaFormat> format(Options options, String key, Optional<SchemaRegistry> registry) {
         return section(options, key, "type").flatMap(own -> {
             String type = own.text("type");
-            List<KafkaFormat.Provider> all = Services.load(KafkaFormat.Provider.class);
+            List<KafkaFormat.Provider> all = Services.loadWithUnit(KafkaFormat.Provider.class);
             Optional<KafkaFormat> format = all.stream()
                     .filter(provider -> provider.name().equalsIgnoreCase(type))
                     .findFirst()

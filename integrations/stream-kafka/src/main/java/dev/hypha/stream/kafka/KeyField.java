@@ -7,16 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.stream.DataType;
 import java.io.IOException;
 import java.util.List;
 
 /// The field of a result's JSON that becomes the key of its record.
 record KeyField(String name) {
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JacksonCaches.cleared(JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+            .build());
 
     void check(DataType<?> type) {
         if (!type.raw().isRecord()) {

@@ -71,6 +71,11 @@ final class BlobFunctions {
         return leases.all().stream().map(lease -> lease.info(leases.now())).toList();
     }
 
+    @DistributedFunction(name = BlobsLibrary.FUNCTIONS + "remove", idempotent = true)
+    static boolean remove(String name) {
+        return here().leases().endNamed(name);
+    }
+
     private static BlobService here() {
         return BlobService.of(TaskContext.current().runtime());
     }

@@ -3,6 +3,7 @@ package dev.hypha.blobs.internal;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
+import dev.hypha.SharedValueException;
 import dev.hypha.blobs.internal.transfer.Workers;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
@@ -153,6 +154,23 @@ public final class BlobService implements NodeService {
         return workers.askAll(BlobFunctionsCalls.list());
     }
 
+    /// Ends a value on all workers.
+    ///
+    /// @param value its key, or its name
+    public boolean remove(String value) throws InterruptedException {
+        String name = value.contains(":") ? ValueKey.parse(value).name() : value;
+        boolean found = false;
+        for (var each : workers.askAll(BlobFunctionsCalls.remove(name)).entrySet()) {
+            switch (each.getValue()) {
+                case Outcome.Success(var had) -> found |= had;
+                case Outcome.Failed(var _, var failure) ->
+                    throw new SharedValueException("HYP-SHARE-002 node " + each.getKey() + " may still have the value "
+                            + name + ": " + failure.message());
+            }
+        }
+        return leases.endNamed(name) || found;
+    }
+
     Leases leases() {
         return leases;
     }
@@ -185,6 +203,7 @@ public final class BlobService implements NodeService {
     public void stop() {
         stopped = true;
         threads.forEach(Thread::interrupt);
+        leases.all().forEach(Lease::unmap);
         files.close();
     }
 }

@@ -73,7 +73,9 @@ public final class BlobsLibrary implements Library {
                         Stream.of("offer", "write", "finish", "describe", "read", "check", "renew")
                                 .map(name -> DeclaredFunction.named(FUNCTIONS + name)),
                         Stream.of(
-                                DeclaredFunction.named(FUNCTIONS + "list").needing(DeclaredFunction.Needs.READ_STATE)))
+                                DeclaredFunction.named(FUNCTIONS + "list").needing(DeclaredFunction.Needs.READ_STATE),
+                                DeclaredFunction.named(FUNCTIONS + "remove")
+                                        .needing(DeclaredFunction.Needs.ADMINISTER)))
                 .map(each -> each.withoutSlot().unlisted())
                 .toList();
     }

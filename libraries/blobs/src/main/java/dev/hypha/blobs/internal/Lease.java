@@ -2,7 +2,10 @@ package dev.hypha.blobs.internal;
 
 import dev.hypha.NodeId;
 import dev.hypha.spi.ValueCodec;
+import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +32,9 @@ final class Lease {
     /// decodes it again.
     final Map<ValueCodec, SoftReference<Object>> values = new ConcurrentHashMap<>();
 
+    private @Nullable MappedFile mapped;
+    private boolean dropped;
+
     Lease(ValueKey key, String owner) {
         this.key = key;
         this.owner = owner;
@@ -38,6 +44,22 @@ final class Lease {
     Object value(ValueCodec codec) {
         @Nullable SoftReference<Object> value = values.get(codec);
         return value == null ? null : value.get();
+    }
+
+    synchronized MappedFile map(Path file) throws IOException {
+        if (dropped) {
+            throw new NoSuchFileException(file.toString());
+        } else if (mapped == null) {
+            mapped = new MappedFile(file);
+        }
+        return mapped;
+    }
+
+    synchronized void unmap() {
+        if (!dropped && mapped != null) {
+            mapped.release();
+        }
+        dropped = true;
     }
 
     LeaseInfo info(long now) {

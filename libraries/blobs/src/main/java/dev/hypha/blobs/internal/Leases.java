@@ -179,6 +179,7 @@ final class Leases {
             return false;
         }
         charge(lease.key, lease.owner, lease.isKept, -1);
+        lease.unmap();
         files.release(lease.key.digest());
         return true;
     }
@@ -189,6 +190,16 @@ final class Leases {
             ended.removeFirst();
         }
         Optional.ofNullable(find(key.text())).ifPresent(this::drop);
+    }
+
+    /// Returns whether this node had the value.
+    boolean endNamed(String name) {
+        List<ValueKey> keys = all().stream()
+                .map(each -> each.key)
+                .filter(each -> each.name().equals(name))
+                .toList();
+        keys.forEach(this::end);
+        return !keys.isEmpty();
     }
 
     void dropExpired() {

@@ -7,10 +7,8 @@ import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,7 +21,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Gives calls their values. One thread fetches and decodes a value for all that wait, so it goes on when the first of
-/// them is cancelled. Thread safe.
 public final class LoadedValues {
     /// The time of use is written only this often, because all processors read its cache line.
     private static final long USE_MILLIS = 1000;
@@ -54,7 +51,12 @@ public final class LoadedValues {
     public <T> T get(Shared<T> shared) throws InterruptedException {
         ValueCodec codec = calls.values();
         @Nullable Object value = loaded(shared.key(), codec);
-        return (T) (value != null ? value : await(ValueKey.parse(shared.key()), codec));
+        Object found = value != null ? value : await(ValueKey.parse(shared.key()), codec);
+        try {
+            return (T) (found instanceof MappedFile file ? file.get(calls) : found);
+        } catch (IOException e) {
+            throw removed(ValueKey.parse(shared.key()), e);
+        }
     }
 
     private @Nullable Object loaded(String key, ValueCodec codec) {
@@ -129,25 +131,22 @@ public final class LoadedValues {
         try {
             return read(fetched, codec);
         } catch (IOException e) {
-            throw new SharedValueException("HYP-SHARE-001 " + key + " was removed as soon as it had arrived ("
-                    + FileTrouble.of(e) + "); keep its share open, or raise blobs.disk-bytes");
+            throw removed(key, e);
         }
+    }
+
+    private static SharedValueException removed(ValueKey key, IOException cause) {
+        return new SharedValueException("HYP-SHARE-001 " + key + " was removed as soon as it had arrived ("
+                + FileTrouble.of(cause) + "); keep its share open, or raise blobs.disk-bytes");
     }
 
     private Object read(Lease lease, ValueCodec codec) throws IOException {
         Path file = files.path(lease.key.digest());
-        Object value = lease.key.isFile() ? map(file) : decode(file, codec);
+        Object value = lease.key.isFile() ? lease.map(file) : decode(file, codec);
         lease.values.put(codec, new SoftReference<>(value));
         lease.values.keySet().retainAll(codecs); // its unit may have gone meanwhile
         loads.increment();
         return value;
-    }
-
-    /// The mapping outlasts the file, and ends when no call refers to it.
-    private static Object map(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto());
-        }
     }
 
     private static Object decode(Path file, ValueCodec codec) throws IOException {

@@ -2,6 +2,7 @@ package dev.hypha.durable.internal;
 
 import dev.hypha.Call;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.UnitExports;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CallKind;
 import dev.hypha.durable.internal.data.EncodedCall;
@@ -11,13 +12,13 @@ import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.Services;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Stands for the function of a call that was found by its id. It reads the result if this process has the function,
-/// and checks its type. So a failure can be returned also without the function, or with arguments that cannot be read.
 final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
     private static final FunctionTraits UNKNOWN =
             new FunctionTraits(0, false, false, false, false, false, false, false);
@@ -40,13 +41,22 @@ final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
 
     /// The call with its stored options and arguments, as far as they can be read.
     static <R> Call<R> callOf(EncodedCall stored, Class<R> type, CallHost host) {
-        Optional<FunctionDescriptor<?, ?>> known = host.function(stored.kind().functionId());
+        Optional<FunctionDescriptor<?, ?>> known =
+                host.function(stored.kind().functionId()).or(() -> exportOf(stored.kind(), type));
         FoundFunction<R> function = new FoundFunction<>(stored.kind(), known, type, host.values());
         try {
             return stored.read(function, host.values());
         } catch (DurableException e) {
             return Call.of(function, List.of());
         }
+    }
+
+    private static Optional<FunctionDescriptor<?, ?>> exportOf(CallKind kind, Class<?> type) {
+        return kind.unit().isEmpty()
+                ? Optional.empty()
+                : Services.load(UnitExports.class).stream()
+                        .flatMap(each -> each.find(kind.functionId(), kind.function(), kind.unit(), type).stream())
+                        .findFirst();
     }
 
     @SuppressWarnings("unchecked") // arguments come from its readArguments, and results are checked

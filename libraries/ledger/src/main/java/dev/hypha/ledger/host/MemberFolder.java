@@ -11,12 +11,16 @@ import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /// The files of one member.
 ///
@@ -59,6 +63,9 @@ public final class MemberFolder {
         if (Files.exists(key)) {
             throw new LedgerException(
                     "HYP-LEDGER-001 " + key + " exists, and a key is never replaced; name another folder");
+        }
+        if (Files.exists(path.resolve(CARD))) {
+            var _ = Member.read(path.resolve(CARD)); // another kind of file must not be replaced
         }
         try {
             AtomicFiles.createFolders(path);
@@ -179,11 +186,25 @@ public final class MemberFolder {
     void setStateAside() {
         Path old = path.resolve("engine.old");
         try {
-            NodeFolder.deleteTree(old);
-            Files.move(engine(), old);
+            if (Files.isRegularFile(old.resolve("hiero.log"))) {
+                try (DirectoryStream<Path> own = Files.newDirectoryStream(old, "{saved,events,hiero*.log*}")) {
+                    for (Path each : own) {
+                        NodeFolder.deleteTree(each);
+                    }
+                }
+            }
+            try {
+                Files.move(engine(), Files.isRegularFile(old) ? besideOld() : old, StandardCopyOption.REPLACE_EXISTING);
+            } catch (DirectoryNotEmptyException e) {
+                Files.move(engine(), besideOld()); // what is left there belongs to others
+            }
         } catch (IOException e) {
             throw trouble(old, e);
         }
+    }
+
+    private Path besideOld() {
+        return path.resolve("engine.old-" + UUID.randomUUID());
     }
 
     private static void write(Path file, String json) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.spi.internal.JacksonCaches;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.security.MessageDigest;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts values, bytes and failures to the texts that rollouts store.
 public final class Texts {
     /// Keeps numbers as they were written, so that version 1.10 does not become 1.1.
-    public static final ObjectMapper JSON = JsonMapper.builder()
+    public static final ObjectMapper JSON = JacksonCaches.cleared(JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule())
             .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -31,7 +32,7 @@ public final class Texts {
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .build();
+            .build());
 
     private static final int FAILURE_LENGTH_MAX = 400;
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 ///
 /// @param sha256 in hexadecimal; also its name on a worker's disk
 record Blob(String sha256, long bytes) {
-    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+    static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
     Blob {
         if (!HASH.matcher(sha256).matches() || bytes < 0) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -23,9 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Makes one change to a unit: it signs the next state, lets the workers get ready for it, and stores it. If another
-/// change comes first, it begins again. For one thread.
 public final class Deployer {
     private static final int COPIES = 2;
     private static final int ATTEMPTS = 50;
@@ -60,15 +61,26 @@ public final class Deployer {
 
     /// Does what `Units.deploy` describes.
     public UnitChange deploy(String version, Bundle bundle) throws InterruptedException {
-        var added =
-                new UnitState.Version(version, bundle.manifest(), Instant.now().getEpochSecond());
-        return change(version, state -> state.deploying(added), next -> upload(next, version, bundle));
+        long now = Instant.now().getEpochSecond();
+        UnitChange done = change(
+                version,
+                state -> state.deploying(
+                        new UnitState.Version(version, bundle.manifestLike(state.hashOf(version)), now)),
+                next -> upload(next, version, bundle));
+        return new UnitChange(
+                done.nodes(),
+                Stream.concat(bundle.warnings().stream(), done.warnings().stream())
+                        .toList());
     }
 
     /// Does what `Units.activate` describes.
-    public UnitChange activate(String version, boolean acceptsChanges) throws InterruptedException {
+    public UnitChange activate(String version, boolean acceptsChanges, Optional<String> check)
+            throws InterruptedException {
         return change(version, state -> state.activating(version), next -> {
             var _ = agreeing(UnitFunctionsCalls.prepare(next, acceptsChanges).within(LOADING));
+            if (check.isPresent()) {
+                var _ = agreeing(UnitFunctionsCalls.check(next, check.get()).within(LOADING));
+            }
         });
     }
 

@@ -18,9 +18,12 @@ import java.net.URL;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import javax.management.JMException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -54,15 +57,21 @@ public final class JavaKind implements UnitKind {
         } catch (RuntimeException | Error e) {
             code.close();
             Throwable cause = e instanceof ServiceConfigurationError && e.getCause() != null ? e.getCause() : e;
-            throw new UnitException("HYP-UNIT-006 " + files.version() + " cannot be loaded: "
-                    + (String.valueOf(e.getMessage()).startsWith("HYP-")
-                            ? e.getMessage()
-                            : cause + "; deploy it with all jars that it needs. A unit sees no library of the node"));
+            throw new UnitException(
+                    "HYP-UNIT-006 " + files.version() + " cannot be loaded: "
+                            + (String.valueOf(e.getMessage()).startsWith("HYP-")
+                                    ? e.getMessage()
+                                    : cause
+                                            + (cause instanceof SecurityException
+                                                    ? "; if you merge signed jars, exclude their META-INF/*.SF, *.DSA and *.RSA"
+                                                    : "; deploy it with all jars that it needs. A unit sees no library of the node")));
         }
     }
 
     private static final class Code implements UnitCode {
         private static final Logger LOG = NodeLog.of(JavaKind.class);
+
+        private static final int BROKEN_DRIVERS_MAX = 20;
 
         private final UnitClassLoader classes;
         private CatalogueSet catalogues = CatalogueSet.of();
@@ -70,6 +79,7 @@ public final class JavaKind implements UnitKind {
 
         Code(UnitClassLoader classes) {
             this.classes = classes;
+            Registrations.opened(classes);
         }
 
         void asUnit(Runnable work) {
@@ -87,8 +97,24 @@ public final class JavaKind implements UnitKind {
             List<WireCodec<?>> codecs = new ArrayList<>();
             UnitPart.services(classes, WireCodec.class).forEach(codecs::add);
             catalogues = CatalogueSet.of(UnitPart.services(classes, Catalogue.class), codecs);
-            var _ = UnitPart.services(classes, Driver.class); // they register themselves
+            loadDrivers();
             setups = host.setUp(files.version(), UnitPart.services(classes, NodeSetup.class), files.settings());
+        }
+
+        /// They register themselves. A merged jar may list one that it does not have.
+        private void loadDrivers() {
+            Iterator<Driver> drivers = ServiceLoader.load(Driver.class, classes).iterator();
+            for (int failures = 0; failures < BROKEN_DRIVERS_MAX; failures++) {
+                try {
+                    drivers.forEachRemaining(_ -> {});
+                    return;
+                } catch (ServiceConfigurationError | LinkageError e) {
+                    LOG.warn(
+                            "HYP-UNIT-006 {} lists a JDBC driver that cannot be loaded: {}",
+                            classes.getName(),
+                            e.getMessage());
+                }
+            }
         }
 
         @Override
@@ -108,10 +134,19 @@ public final class JavaKind implements UnitKind {
 
         @Override
         public void close() {
-            try (classes) {
+            try {
                 asUnit(setups.closing());
-                ((Runnable) classes.adopt(DriverRemoval.class).getConstructor().newInstance()).run();
-            } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+            } finally {
+                boolean unusedInterrupt = Thread.interrupted();
+                unregister();
+            }
+        }
+
+        /// The jars of a security provider stay open until the collector takes their loader.
+        private void unregister() {
+            try (var _ = Registrations.replaceSecurityProviders(classes) ? null : classes) {
+                Registrations.removeOthers(classes);
+            } catch (IOException | JMException | ReflectiveOperationException | RuntimeException | LinkageError e) {
                 LOG.warn(
                         "HYP-UNIT-010 {} may stay in memory, as closing it has failed: {}",
                         classes.getName(),

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -110,12 +111,20 @@ public record Requests(DistributedRuntime runtime) {
         return Reply.OK;
     }
 
+    /// Asks all workers for the keys that have signed their units.
+    public Map<String, String> signers() throws InterruptedException {
+        Map<String, String> keys = new TreeMap<>();
+        for (JoinHandle<WorkerStatus> each : askStatus().values()) {
+            if (each.outcome() instanceof Outcome.Success(var status)) {
+                Optional.ofNullable(status.signers()).ifPresent(keys::putAll);
+            }
+        }
+        return keys;
+    }
+
     /// Asks all workers for their versions.
     public UnitListing list() throws InterruptedException {
-        SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = new TreeMap<>();
-        workers()
-                .forEach(each ->
-                        asked.put(each, start(each, UnitFunctionsCalls.status().within(QUESTION))));
+        SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = askStatus();
         List<UnitCopy> copies = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         Map<NodeId, String> off = new TreeMap<>();
@@ -134,6 +143,14 @@ public record Requests(DistributedRuntime runtime) {
         List<String> order = copies.stream().map(UnitCopy::version).distinct().toList();
         copies.sort(Comparator.comparing((UnitCopy each) -> UnitNames.nameOf(each.version()))
                 .thenComparingInt(each -> order.indexOf(each.version())));
-        return new UnitListing(copies, warnings, off, missing);
+        return new UnitListing(copies, warnings.stream().distinct().toList(), off, missing);
+    }
+
+    private SortedMap<NodeId, JoinHandle<WorkerStatus>> askStatus() {
+        SortedMap<NodeId, JoinHandle<WorkerStatus>> asked = new TreeMap<>();
+        workers()
+                .forEach(each ->
+                        asked.put(each, start(each, UnitFunctionsCalls.status().within(QUESTION))));
+        return asked;
     }
 }

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Gets the files of all versions to this worker, and gives them to others. It takes only files that a signed state
-/// names. Thread safe.
 final class Transfers {
     /// How long a worker waits for the files and the commit of a proposal, after the last sign of it.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -92,6 +91,11 @@ final class Transfers {
         return Stream.concat(states.versions(), proposals.keySet().stream().map(Proposal::version))
                 .flatMap(this::filesOf)
                 .distinct();
+    }
+
+    /// Called before the states of the disk can change.
+    void adoptFiles() {
+        folder.adopt(wanted());
     }
 
     List<Blob> missing() {
@@ -291,9 +295,16 @@ final class Transfers {
         });
         // A worker that does not know a manifest, or any state, cannot tell which files are needed.
         if (!tended.isEmpty()
+                && !states.hasDamaged()
                 && stored.stream().allMatch(each -> manifestOf(each).isPresent())) {
-            Set<Blob> wanted = wanted().collect(Collectors.toSet());
+            Set<Blob> wanted = Stream.concat(
+                            wanted(),
+                            states.untrusted().stream()
+                                    .flatMap(each -> each.state().versions().stream())
+                                    .flatMap(this::filesOf))
+                    .collect(Collectors.toSet());
             manifests.keySet().retainAll(wanted);
+            folder.adopt(wanted.stream());
             folder.keepOnly(wanted.stream().map(Blob::sha256).collect(Collectors.toSet()));
         }
     }

@@ -35,9 +35,16 @@ final class UnitClassLoader extends UnitLoader {
         return super.loadClass(name, resolve);
     }
 
+    boolean hasLoaded(String name) {
+        return findLoadedClass(name) != null;
+    }
+
+    /// Internal classes are hidden, unless Maven has put a copy into the unit. That must not run beside the node's.
     private boolean isShared(String name) {
         return shared.stream().anyMatch(name::startsWith)
-                && !(name.startsWith("dev.hypha.") && name.contains(".internal."));
+                && !(name.startsWith("dev.hypha.")
+                        && name.contains(".internal.")
+                        && findResource(name.replace('.', '/') + ".class") == null);
     }
 
     /// Defines a copy of one of Hypha's classes as a part of the unit.

@@ -1,5 +1,7 @@
 package dev.hypha.units.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.AtomicFiles;
@@ -7,6 +9,7 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.units.UnitException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -18,13 +21,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/// A worker's units on its disk: `states/NAME.json`, `files/SHA256`, and `work` for what a restart may delete. Thread
-/// safe.
+/// A worker's units on its disk. The folder may have the files of others too. Thread safe.
+///
+/// | path | content |
+/// |---|---|
+/// | `states/NAME.json` | the state of a unit |
+/// | `hypha-conflicts/NAME.json` | all its states, while it has several |
+/// | `files/SHA256` | a file or a manifest |
+/// | `hypha-files/SHA256` | empty; says that this file is the worker's to delete |
+/// | `work` | drafts and links, which a restart deletes |
 final class UnitFolder {
     private static final Logger LOG = NodeLog.of(UnitFolder.class);
+
+    private static final String CONFLICTS = "hypha-conflicts";
+    private static final String OWN = "hypha-files";
+    private static final String STATE_BEGINS = "{\"state\":";
+
+    record Conflict(int format, List<Signed> states) {}
 
     private final Path root;
     private final boolean temporary;
@@ -48,8 +66,9 @@ final class UnitFolder {
                 lock.close();
                 throw new IOException("another node uses it");
             }
-            delete(root.resolve("work"));
-            return new UnitFolder(root, configured.isEmpty(), lock);
+            UnitFolder folder = new UnitFolder(root, configured.isEmpty(), lock);
+            folder.deleteWork();
+            return folder;
         } catch (IOException e) {
             throw new IllegalStateException(
                     "HYP-UNIT-005 the folder of units, "
@@ -86,12 +105,19 @@ final class UnitFolder {
 
     // ---- states
 
-    List<Signed> readStates() {
+    /// @param damaged gets the name of each unit whose state cannot be read
+    List<Signed> readStates(Consumer<String> damaged) {
         List<Signed> states = new ArrayList<>();
-        for (Path each : list("states")) {
+        for (Path each : Stream.concat(list("states").stream().filter(UnitFolder::isState), list(CONFLICTS).stream())
+                .toList()) {
             try {
-                states.add(Json.read(Files.readString(each), Signed.class));
+                String text = Files.readString(each);
+                states.addAll(
+                        text.startsWith(STATE_BEGINS)
+                                ? List.of(Json.read(text, Signed.class))
+                                : Json.read(text, Conflict.class).states());
             } catch (IOException | UnitException e) {
+                damaged.accept(String.valueOf(each.getFileName()).replaceFirst("\\.json$", ""));
                 LOG.warn(
                         "HYP-UNIT-005 {} cannot be read, so the worker asks the cluster for it: {}",
                         each,
@@ -101,14 +127,41 @@ final class UnitFolder {
         return states;
     }
 
-    /// A state that cannot be written holds nevertheless, as the others have it.
-    void writeState(String name, Signed state) {
-        try {
-            AtomicFiles.publish(
-                    Files.writeString(newDraft(), Json.write(state)),
-                    part("states").resolve(name + ".json"));
+    /// Also one that is cut off.
+    private static boolean isState(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return file.toString().endsWith(".json")
+                    && STATE_BEGINS.startsWith(new String(in.readNBytes(STATE_BEGINS.length()), UTF_8));
         } catch (IOException e) {
-            LOG.warn("{}", trouble(e).getMessage());
+            return false;
+        }
+    }
+
+    /// @param states the one that serves comes first
+    void writeStates(String name, List<Signed> states) throws IOException {
+        Path file = part("states").resolve(name + ".json");
+        if (Files.exists(file) && !isState(file)) {
+            Path aside = Files.move(file, file.resolveSibling(name + ".json." + UUID.randomUUID()));
+            LOG.warn(
+                    "HYP-UNIT-005 {} was no state of a unit, and is now {}; give units.folder to nothing else",
+                    file,
+                    aside);
+        }
+        if (states.size() > 1) {
+            write(part(CONFLICTS).resolve(name + ".json"), new Conflict(Json.FORMAT, states));
+        }
+        write(file, states.getFirst());
+        if (states.size() == 1) {
+            Files.deleteIfExists(root.resolve(CONFLICTS).resolve(name + ".json"));
+        }
+    }
+
+    private void write(Path file, Record content) throws IOException {
+        Path draft = newDraft();
+        try {
+            AtomicFiles.publish(Files.writeString(draft, Json.write(content)), file);
+        } finally {
+            delete(draft);
         }
     }
 
@@ -156,7 +209,25 @@ final class UnitFolder {
     }
 
     void add(Blob file, Path draft) throws IOException {
+        own(file.sha256());
         AtomicFiles.publish(draft, part("files").resolve(file.sha256()));
+    }
+
+    private void own(String hash) throws IOException {
+        if (Files.notExists(root.resolve(OWN).resolve(hash))) {
+            Files.write(part(OWN).resolve(hash), new byte[0]);
+        }
+    }
+
+    /// Takes the files that states name as its own, because releases have not marked theirs.
+    void adopt(Stream<Blob> named) {
+        try {
+            for (Blob each : named.filter(this::has).toList()) {
+                own(each.sha256());
+            }
+        } catch (IOException e) {
+            // They stay on the disk when they are no longer needed.
+        }
     }
 
     /// Gives one load its own names for the files. The JDK shares open jars by their names, and closes them for all
@@ -176,14 +247,29 @@ final class UnitFolder {
         return folder;
     }
 
+    private Stream<String> ownHashes() {
+        return list(OWN).stream()
+                .map(each -> String.valueOf(each.getFileName()))
+                .filter(Blob.HASH.asMatchPredicate());
+    }
+
     void keepOnly(Set<String> hashes) {
-        list("files").stream()
-                .filter(each -> !hashes.contains(String.valueOf(each.getFileName())))
-                .forEach(UnitFolder::delete);
+        ownHashes().filter(each -> !hashes.contains(each)).forEach(each -> {
+            delete(root.resolve("files").resolve(each));
+            delete(root.resolve(OWN).resolve(each));
+        });
     }
 
     long bytes() {
-        return list("files").stream().mapToLong(each -> each.toFile().length()).sum();
+        return ownHashes()
+                .mapToLong(each -> root.resolve("files").resolve(each).toFile().length())
+                .sum();
+    }
+
+    private void deleteWork() {
+        list("work").stream()
+                .filter(each -> NodeFolder.isTemporary(each, "draft") || NodeFolder.isTemporary(each, "unit"))
+                .forEach(UnitFolder::delete);
     }
 
     private List<Path> list(String part) {
@@ -209,6 +295,10 @@ final class UnitFolder {
         } catch (IOException e) {
             // The lock ends with the process.
         }
-        delete(temporary ? root : root.resolve("work"));
+        if (temporary) {
+            delete(root);
+        } else {
+            deleteWork();
+        }
     }
 }

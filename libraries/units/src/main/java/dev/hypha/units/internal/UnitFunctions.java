@@ -29,6 +29,12 @@ final class UnitFunctions {
         return here().answer(worker -> worker.prepare(next, acceptsChanges));
     }
 
+    /// Runs a function of that version.
+    @DistributedFunction(name = NAME + "check")
+    static Reply check(Signed next, String function) throws InterruptedException {
+        return here().answer(worker -> worker.check(next, function));
+    }
+
     /// Returns the number of calls that use what a state removes.
     @DistributedFunction(name = NAME + "users", idempotent = true)
     static Reply users(Signed next, String unit) throws InterruptedException {
@@ -73,7 +79,7 @@ final class UnitFunctions {
     }
 
     @DistributedFunction(name = NAME + "status", idempotent = true)
-    static WorkerStatus status() {
+    static WorkerStatus status() throws InterruptedException {
         return here().status();
     }
 

@@ -9,6 +9,7 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.units.UnitException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,9 +100,9 @@ public final class UnitService implements NodeService, Consumer<String> {
         }
     }
 
-    WorkerStatus status() {
+    WorkerStatus status() throws InterruptedException {
         @Nullable UnitWorker enabled = worker;
-        return enabled == null ? new WorkerStatus(Requests.OFF, List.of(), List.of()) : enabled.status();
+        return enabled == null ? new WorkerStatus(Requests.OFF, List.of(), List.of(), Map.of()) : enabled.status();
     }
 
     @Override

@@ -9,27 +9,31 @@ import dev.hypha.core.internal.bridge.UnitPins;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.Services;
 import dev.hypha.units.UnitException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /// The units of a worker that trusts a key: it assembles the parts, and keeps them in step with the cluster. Thread
-/// safe.
 final class UnitWorker {
+    private static final Logger LOG = NodeLog.of(UnitWorker.class);
     private static final Duration TICK = Duration.ofMillis(500);
 
     /// How often the registers are read although their watch has reported nothing.
     private static final Duration REFRESH = Duration.ofSeconds(30);
 
-    /// How long callers wait for a worker that starts, and cannot read the registers.
+    /// How long a worker that starts waits for those that it is connecting to.
     private static final Duration START = Duration.ofSeconds(3);
 
     private static final Duration HAND_OVER = Duration.ofSeconds(30);
@@ -43,6 +47,8 @@ final class UnitWorker {
     private final Set<NodeId> toMeet = ConcurrentHashMap.newKeySet();
     private final Semaphore registersChanged = new Semaphore(0);
     private final List<Thread> threads;
+    private final long startNanos = System.nanoTime();
+    private final CountDownLatch serving = new CountDownLatch(1);
     private volatile boolean stopped;
 
     @FunctionalInterface
@@ -66,11 +72,11 @@ final class UnitWorker {
     static UnitWorker start(NodeBridge node, Set<String> trusted) {
         UnitWorker worker = new UnitWorker(node, trusted);
         node.units().starting(worker.versions::loadSoon);
-        worker.states.start(worker.versions::follow);
+        worker.states.readDisk();
+        worker.transfers.adoptFiles();
         worker.toMeet.addAll(worker.workers.active());
         worker.threads.forEach(Thread::start);
-        CompletableFuture.delayedExecutor(START.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(node.units()::started);
+
         node.metrics().provide(UnitsLibrary.STORED.name(), worker.folder::bytes);
         return worker;
     }
@@ -101,10 +107,38 @@ final class UnitWorker {
     private void follow() throws InterruptedException {
         registersChanged.drainPermits();
         boolean isRead = states.readRegisters(registersChanged::release);
-        if (isRead) {
-            node.units().started();
+        if (isRead && serving.getCount() > 0) {
+            askWorkers();
+            serve();
         }
         var _ = registersChanged.tryAcquire((isRead ? REFRESH : TICK).toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /// Registers in memory are empty after a restart, until a worker has written its states back.
+    private void askWorkers() throws InterruptedException {
+        while (!states.all().isEmpty()
+                && !hasWaited(START)
+                && node.runtime().nodes().stream().anyMatch(each -> each.state() == NodeInfo.State.CONNECTING)) {
+            Thread.sleep(TICK.dividedBy(10));
+        }
+        for (NodeId each : workers.active()) {
+            if (!each.equals(workers.self())) {
+                var _ = exchangeWith(each);
+            }
+        }
+    }
+
+    private boolean hasWaited(Duration time) {
+        return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(time) >= 0;
+    }
+
+    /// Begins to offer and load versions. Before that, the disk may name one that was rolled back meanwhile.
+    private synchronized void serve() {
+        if (serving.getCount() > 0 && !stopped) {
+            states.listen(versions::follow);
+            node.units().started();
+            serving.countDown();
+        }
     }
 
     private void fetch() throws InterruptedException {
@@ -124,6 +158,16 @@ final class UnitWorker {
 
     private void tend() throws InterruptedException {
         Thread.sleep(TICK);
+        if (serving.getCount() > 0
+                && hasWaited(states.all().isEmpty() ? START : Durations.parse(setting(UnitsLibrary.START_WAIT)))) {
+            if (!states.all().isEmpty()) {
+                LOG.warn(
+                        "HYP-UNIT-011 node {} has no answer from the registers, and serves the units that it knows; they may be outdated",
+                        workers.self());
+            }
+            serve();
+        }
+        var _ = states.writeUnwritten();
         versions.tend();
     }
 
@@ -187,11 +231,19 @@ final class UnitWorker {
     Reply prepare(Signed next, boolean acceptsChanges) throws InterruptedException {
         UnitState wanted = states.verify(next);
         UnitState now = states.latest(wanted.name());
+        serve();
         CatalogueSet added = versions.load(now.require(wanted.active()).version());
         if (!acceptsChanges && now.followsActive(wanted.active())) {
             versions.loadedOf(now.active())
                     .ifPresent(active -> new LockCheck(active, added).refuseBreaks(now.active(), wanted.active()));
         }
+        return Reply.OK;
+    }
+
+    /// Runs a function of the version that is to become active.
+    Reply check(Signed next, String function) throws InterruptedException {
+        String version = states.verify(next).active();
+        new TrialCall(new Requests(node.runtime()), version, versions.load(version)).run(function);
         return Reply.OK;
     }
 
@@ -207,7 +259,8 @@ final class UnitWorker {
 
     Reply apply(Signed stored) {
         states.take(stored);
-        return Reply.of(folder.isTemporary() ? Requests.NO_FOLDER : "");
+        serve();
+        return Reply.of(folder.isTemporary() ? Requests.NO_FOLDER : String.join("; ", states.writeUnwritten()));
     }
 
     Reply exchange(NodeId caller, List<Signed> theirs) {
@@ -218,7 +271,20 @@ final class UnitWorker {
         return new Reply("", "", transfers.missing(), states.all());
     }
 
-    WorkerStatus status() {
-        return new WorkerStatus("", versions.copies(), versions.warnings());
+    WorkerStatus status() throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        if (!serving.await(START.toMillis(), TimeUnit.MILLISECONDS)) {
+            warnings.add("HYP-UNIT-011 node " + workers.self() + " waits for the registers before it serves units");
+        }
+        warnings.addAll(states.warnings());
+        warnings.addAll(versions.warnings());
+        return new WorkerStatus(
+                "",
+                Stream.concat(
+                                versions.copies().stream(),
+                                states.untrusted().stream().flatMap(versions::copiesOf))
+                        .toList(),
+                warnings,
+                states.signers());
     }
 }

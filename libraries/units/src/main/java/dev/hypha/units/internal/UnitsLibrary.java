@@ -31,6 +31,12 @@ public final class UnitsLibrary implements Library {
             "1m",
             "How long a version that is not active stays loaded without calls.");
 
+    static final DeclaredKey START_WAIT = new DeclaredKey(
+            "units.start-wait",
+            Kind.DURATION,
+            "20s",
+            "How long a worker that starts waits for the registers, before it serves the units on its disk.");
+
     static final DeclaredMetric LOADED =
             DeclaredMetric.gauge("hypha.units.loaded", "{version}", "Versions of units that this worker has loaded.");
     static final DeclaredMetric FAILED =
@@ -53,7 +59,7 @@ public final class UnitsLibrary implements Library {
 
     @Override
     public List<DeclaredKey> keys() {
-        return List.of(TRUSTED_KEYS, FOLDER, DISK_BYTES, KEEP_LOADED);
+        return List.of(TRUSTED_KEYS, FOLDER, DISK_BYTES, KEEP_LOADED, START_WAIT);
     }
 
     @Override
@@ -76,7 +82,7 @@ public final class UnitsLibrary implements Library {
     @Override
     public List<DeclaredFunction> functions() {
         return Stream.of(
-                        needing(Needs.ADMINISTER, "state", "propose", "prepare", "users", "commit", "apply"),
+                        needing(Needs.ADMINISTER, "state", "propose", "prepare", "check", "users", "commit", "apply"),
                         needing(Needs.CALL, "put", "send", "exchange"),
                         needing(Needs.READ_STATE, "status"))
                 .flatMap(each -> each)

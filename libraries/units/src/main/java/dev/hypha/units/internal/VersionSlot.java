@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One version on this worker, which is loaded and unloaded as calls need it. Thread safe; no code of the unit runs
-/// while the lock is held, because event loops take it.
 final class VersionSlot {
     private static final Logger LOG = NodeLog.of(VersionSlot.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
@@ -182,14 +181,8 @@ final class VersionSlot {
 
     /// Tries again after a failure, and unloads a version that is idle.
     ///
-    /// @return the code, if it was closed
-    Optional<UnitCode> tend(Duration keepLoaded) {
-        Optional<Opened> idle = takeIfIdle(keepLoaded);
-        idle.ifPresent(Opened::close);
-        return idle.map(Opened::code);
-    }
-
-    private synchronized Optional<Opened> takeIfIdle(Duration keepLoaded) {
+    /// @return what the caller must close
+    synchronized Optional<Opened> takeIfIdle(Duration keepLoaded) {
         long now = System.nanoTime();
         @Nullable Loaded current = loaded;
         if (current == null) {
@@ -215,8 +208,8 @@ final class VersionSlot {
         return Optional.of(current.opened);
     }
 
-    /// Closes it with the node, whose calls have ended or were cut off.
-    void close() {
+    /// Ends it with the node, whose calls have ended or were cut off.
+    Optional<Opened> takeAtEnd() {
         @Nullable Loaded current;
         synchronized (this) {
             withdrawn = true;
@@ -225,8 +218,8 @@ final class VersionSlot {
         }
         if (current != null) {
             var _ = current.unit.uninstall();
-            current.opened.close();
         }
+        return Optional.ofNullable(current).map(Loaded::opened);
     }
 
     // ---- readings

@@ -5,12 +5,10 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.spi.UnitNames;
-import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.spi.internal.Services;
 import dev.hypha.units.UnitContent;
 import dev.hypha.units.UnitCopy;
 import dev.hypha.units.UnitException;
-import dev.hypha.units.spi.UnitCode;
 import dev.hypha.units.spi.UnitFiles;
 import dev.hypha.units.spi.UnitKind;
 import java.io.IOException;
@@ -28,13 +26,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /// Offers the versions of this worker's states to callers. It keeps the active ones loaded, and others while they have
-/// calls. Thread safe.
 final class Versions {
-    private static final Logger LOG = NodeLog.of(Versions.class);
-    private static final int WARNINGS_MAX = 20;
+
+    private static final int WATCHED_MAX = 100;
 
     private final NodeBridge node;
     private final UnitFolder folder;
@@ -46,10 +42,7 @@ final class Versions {
     /// Those that were removed, and may still have calls.
     private final Queue<VersionSlot> removed = new ConcurrentLinkedQueue<>();
 
-    private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
-
-    /// Code that was closed in the last turn. Its threads have had time to end since.
-    private final List<Map.Entry<String, UnitCode>> closed = new ArrayList<>();
+    private final Queue<Unloading> unloading = new ConcurrentLinkedQueue<>();
 
     Versions(NodeBridge node, UnitFolder folder, Transfers transfers, Duration keepLoaded) {
         this.node = node;
@@ -168,27 +161,22 @@ final class Versions {
 
     /// Loads what is active, and unloads what is idle. Called by one thread.
     void tend() {
-        closed.forEach(each -> warnOfThreads(each.getKey(), each.getValue().leftThreads()));
-        closed.clear();
-        all().forEach(slot -> slot.tend(keepLoaded).ifPresent(code -> closed.add(Map.entry(slot.name(), code))));
+        all().forEach(slot -> unload(slot, slot.takeIfIdle(keepLoaded)));
         removed.removeIf(VersionSlot::isEmpty);
-    }
-
-    private void warnOfThreads(String version, List<String> threads) {
-        if (!threads.isEmpty()) {
-            String warning = "HYP-UNIT-010 " + version + " stays in the memory of node "
-                    + node.runtime().self().id() + ", because it has left the threads " + threads
-                    + "; end them with closeAtEnd in a NodeSetup";
-            LOG.warn("{}", warning);
-            warnings.add(warning);
-            if (warnings.size() > WARNINGS_MAX) {
-                warnings.remove();
-            }
+        unloading.removeIf(Unloading::tend);
+        while (unloading.size() > WATCHED_MAX) {
+            unloading.remove();
         }
     }
 
+    private void unload(VersionSlot slot, Optional<VersionSlot.Opened> opened) {
+        opened.ifPresent(it ->
+                unloading.add(Unloading.start(slot.name(), node.runtime().self().id(), it)));
+    }
+
     void close() {
-        all().forEach(VersionSlot::close);
+        all().forEach(slot -> unload(slot, slot.takeAtEnd()));
+        unloading.forEach(Unloading::awaitClosed);
     }
 
     // ---- for operators
@@ -213,8 +201,21 @@ final class Versions {
                         each.trouble(),
                         each.users(),
                         each.calls(),
-                        contentOf(each)))
+                        contentOf(each.version(), each.functions())))
                 .toList();
+    }
+
+    Stream<UnitCopy> copiesOf(States.Untrusted unit) {
+        return unit.state().versions().stream()
+                .map(each -> new UnitCopy(
+                        each.version(),
+                        node.runtime().self().id(),
+                        false,
+                        "untrusted",
+                        unit.why(),
+                        0,
+                        0,
+                        contentOf(each, List.of())));
     }
 
     private String stateOf(VersionSlot slot) {
@@ -226,21 +227,20 @@ final class Versions {
         return !slot.trouble().isEmpty() ? "failed" : transfers.hasAll(slot.version()) ? "stored" : "fetching";
     }
 
-    private UnitContent contentOf(VersionSlot slot) {
-        Manifest manifest = transfers
-                .manifestOf(slot.version())
-                .orElse(new Manifest(Json.FORMAT, "", List.of(), Map.of(), Map.of()));
+    private UnitContent contentOf(UnitState.Version version, List<String> functions) {
+        Manifest manifest =
+                transfers.manifestOf(version).orElse(new Manifest(Json.FORMAT, "", List.of(), Map.of(), Map.of()));
         return new UnitContent(
                 manifest.kind(),
-                slot.version().manifest().sha256(),
-                Instant.ofEpochSecond(slot.version().deployed()),
+                version.manifest().sha256(),
+                Instant.ofEpochSecond(version.deployed()),
                 manifest.bytes(),
                 manifest.files().stream().map(Manifest.File::name).toList(),
                 manifest.options(),
-                slot.functions());
+                functions);
     }
 
     List<String> warnings() {
-        return List.copyOf(warnings);
+        return unloading.stream().flatMap(each -> each.warning().stream()).toList();
     }
 }

@@ -5,25 +5,29 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.ThrowableData;
 import dev.hypha.wasm.HostFunctions;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import run.endive.wasm.types.FunctionType;
 import run.endive.wasm.types.ValType;
 
 /// The imports of `extism:host/env` for one instance: input, output, errors, configuration, variables and the log. For
-/// one thread at a time.
 ///
 /// @see <a href="https://github.com/extism/proposals">Extism's proposals</a>
 final class ExtismHost {
     private static final long LEVEL_INFO = 2;
     private static final byte[] EMPTY = {};
     private static final Map<String, Map.Entry<FunctionType, HostCall>> IMPORTS = new HashMap<>();
+
+    /// The imports that a fixed host lacks.
+    private static final Set<String> LATER = Set.of("error_get", "output_length", "memory_bytes");
 
     private final Blocks blocks;
     private final Map<String, byte[]> variables = new HashMap<>();
@@ -76,6 +80,12 @@ final class ExtismHost {
         value("http_request", "ll>l", (_, _) -> {
             throw Guest.Stop.trap("asks for HTTP, which no module is given; offer a host function for what it needs");
         });
+        value(
+                "error_get",
+                ">l",
+                (guest, _) -> give(guest, guest.extism.error.orElse("").getBytes(UTF_8)));
+        value("output_length", ">l", (guest, _) -> guest.extism.output.remaining());
+        value("memory_bytes", ">l", (guest, _) -> guest.extism.blocks.usedBytes());
         value("http_status_code", ">i", (_, _) -> 0);
         value("http_headers", ">l", (_, _) -> 0);
         value("get_log_level", ">i", (_, _) -> LEVEL_INFO);
@@ -109,16 +119,21 @@ final class ExtismHost {
         return FunctionType.of(sides.getFirst(), sides.getLast());
     }
 
-    static Optional<HostCall> find(String name, FunctionType type) {
+    static Optional<HostCall> find(String name, FunctionType type, Limits limits) {
         return Optional.ofNullable(IMPORTS.get(name))
+                .filter(_ -> !limits.fixedHost() || !LATER.contains(name))
                 .filter(each -> each.getKey().equals(type))
                 .map(Map.Entry::getValue);
     }
 
     /// Passes blocks to and from a function of the node.
-    static HostCall calling(String name, HostFunctions.Body body, boolean hasResult) {
+    static HostCall calling(String name, HostFunctions.BodyOfSeveral body, boolean hasResult) {
         return (guest, arguments) -> {
-            byte[] given = arguments.length == 0 ? EMPTY : take(guest, arguments[0]);
+            // Taking a block frees it, and a guest may pass one twice.
+            Map<Long, byte[]> taken = new HashMap<>();
+            List<byte[]> given = Arrays.stream(arguments)
+                    .mapToObj(each -> taken.computeIfAbsent(each, _ -> take(guest, each)))
+                    .toList();
             byte[] result;
             try {
                 result = Objects.requireNonNull(body.call(given), "it has returned null");

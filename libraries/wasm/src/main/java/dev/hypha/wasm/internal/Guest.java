@@ -43,6 +43,7 @@ final class Guest {
     private @Nullable WasiHost wasi;
     private BiConsumer<String, String> log = (_, _) -> {};
     private boolean sound = true;
+    private StandardStreams streams = new StandardStreams(false, new byte[0], 0);
 
     /// Ends a call from within the host.
     static final class Stop extends RuntimeException {
@@ -82,6 +83,7 @@ final class Guest {
         sound = false;
         long code;
         extism.begin(input);
+        streams = new StandardStreams(isCommand(export), input, checked.limits().outputBytes());
         try {
             long @Nullable [] results = started(export).export(export).apply();
             code = results == null || results.length == 0 ? 0 : (int) results[0];
@@ -89,6 +91,7 @@ final class Guest {
         } catch (WasiExitException e) {
             code = e.exitCode();
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            Optional.ofNullable(wasi).ifPresent(WasiHost::flush);
             throw failure(export, e);
         } finally {
             if (wasi != null) {
@@ -97,12 +100,28 @@ final class Guest {
             log = (_, _) -> {};
         }
         Optional<String> error = extism.error();
-        byte[] output = extism.end();
+        byte[] output = streams.resultOr(extism.end());
         if (code != 0 || error.isPresent()) {
             throw new WasmException("HYP-WASM-002 " + export + " of " + checked.name() + " has failed with the code "
-                    + code + fuelText() + ": " + error.orElse("it gives no reason"));
+                    + code + fuelText() + ": " + error.or(this::printedErrors).orElse("it gives no reason"));
         }
         return new Metered<>(output, meter.used());
+    }
+
+    /// A program for WASI that knows nothing of Extism.
+    private boolean isCommand(String export) {
+        return export.equals(Instance.START_FUNCTION_NAME)
+                && !checked.limits().fixedHost()
+                && checked.module().importSection().stream()
+                        .allMatch(each -> each.module().equals(WasiHost.MODULE));
+    }
+
+    private Optional<String> printedErrors() {
+        return streams.errors().filter(_ -> !checked.limits().fixedHost());
+    }
+
+    StandardStreams streams() {
+        return streams;
     }
 
     /// Creates the instance within the first call, so that its start function has the limits of that call.
@@ -207,7 +226,10 @@ final class Guest {
             default -> Stop.trap("has trapped: " + printable(String.valueOf(root.getMessage())) + memoryText());
         };
         return new WasmException(stop.code + " " + export + " of " + checked.name() + " " + stop.getMessage()
-                + extism.error().map(text -> "; it has reported: " + text).orElse("")
+                + extism.error()
+                        .or(this::printedErrors)
+                        .map(text -> "; it has reported: " + text)
+                        .orElse("")
                 + stackText(root) + fuelText());
     }
 

@@ -20,6 +20,7 @@ public record Limits(
         long fuel,
         boolean reusable,
         boolean hasFolder,
+        boolean fixedHost,
         Set<String> idempotent,
         Set<String> hostFunctions) {
     public static final String MEMORY = "memory-bytes";
@@ -28,6 +29,7 @@ public record Limits(
     public static final String FUEL = "fuel";
     public static final String REUSABLE = "reusable";
     public static final String FOLDER = "folder";
+    public static final String FIXED_HOST = "fixed-host";
     public static final String IDEMPOTENT = "idempotent";
     public static final String HOST_FUNCTIONS = "host-functions";
 
@@ -38,7 +40,7 @@ public record Limits(
 
     private static final long BYTES_MAX = 1 << 30;
     private static final Set<String> NAMES =
-            Set.of(MEMORY, OUTPUT, TIME, FUEL, REUSABLE, FOLDER, IDEMPOTENT, HOST_FUNCTIONS);
+            Set.of(MEMORY, OUTPUT, TIME, FUEL, REUSABLE, FOLDER, FIXED_HOST, IDEMPOTENT, HOST_FUNCTIONS);
 
     /// Reads options.
     ///
@@ -55,6 +57,7 @@ public record Limits(
                 number(options, FUEL, 0, 1, Long.MAX_VALUE / 2),
                 Boolean.parseBoolean(options.get(REUSABLE)),
                 Boolean.parseBoolean(options.get(FOLDER)),
+                Boolean.parseBoolean(options.get(FIXED_HOST)),
                 names(options, IDEMPOTENT),
                 names(options, HOST_FUNCTIONS));
         if (limits.isMetered() && (limits.reusable || limits.hasFolder)) {

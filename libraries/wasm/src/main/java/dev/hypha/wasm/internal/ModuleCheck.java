@@ -181,12 +181,12 @@ public final class ModuleCheck {
     private Optional<HostCall> find(Import wanted, FunctionType type) {
         String function = wanted.name();
         return switch (wanted.module()) {
-            case "extism:host/env" -> ExtismHost.find(function, type);
+            case "extism:host/env" -> ExtismHost.find(function, type, limits);
             case WasiHost.MODULE -> WasiHost.find(function, type);
             // Plug-ins from before Extism 1.0 import everything from here.
             case "env" ->
                 function.startsWith("extism_")
-                        ? ExtismHost.find(function.substring("extism_".length()), type)
+                        ? ExtismHost.find(function.substring("extism_".length()), type, limits)
                         : granted(function, type);
             case USER -> granted(function, type);
             default -> Optional.empty();
@@ -195,13 +195,15 @@ public final class ModuleCheck {
 
     private Optional<HostCall> granted(String function, FunctionType type) {
         return hostFunctions
-                .find(function)
+                .find(function, type.params().size())
                 .filter(_ -> limits.hostFunctions().contains(function) && isOfBlocks(type))
                 .map(body -> ExtismHost.calling(function, body, !type.returns().isEmpty()));
     }
 
     private static boolean isOfBlocks(FunctionType type) {
-        return Stream.of(type.params(), type.returns()).allMatch(it -> it.isEmpty() || it.equals(List.of(ValType.I64)));
+        return type.returns().size() <= 1
+                && Stream.concat(type.params().stream(), type.returns().stream())
+                        .allMatch(ValType.I64::equals);
     }
 
     private String whyMissing(Import wanted, FunctionType type) {
@@ -216,7 +218,8 @@ public final class ModuleCheck {
         } else {
             remedy = isOfBlocks(type)
                     ? "no NodeSetup of the worker binds it in HostFunctions"
-                    : "a host function takes and returns at most one i64";
+                            + (type.params().size() > 1 ? ".withSeveral" : "")
+                    : "a host function takes i64s, and returns at most one";
         }
         return "'" + Guest.printable(wanted.module()) + "' '" + Guest.printable(function) + "' (" + remedy + ")";
     }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Walks over the sections of a module before Endive parses them. Endive allocates whatever a length says, so each
-/// length must fit into its section. For one thread.
 ///
 /// @see <a href="https://webassembly.github.io/spec/core/binary/modules.html">The binary format</a>
 final class Outline {
@@ -28,6 +27,7 @@ final class Outline {
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private final Map<Integer, String> functionNames = new HashMap<>();
     private long allLocals;
+    private long codeBytes;
     private int mostLocals;
 
     private Outline(String name) {
@@ -72,6 +72,10 @@ final class Outline {
         return functionNames;
     }
 
+    long codeBytes() {
+        return codeBytes;
+    }
+
     int mostLocals() {
         return mostLocals;
     }
@@ -85,7 +89,10 @@ final class Outline {
             case 5 -> each(in, 1, "memories", this::limits);
             case 7 -> each(in, Integer.MAX_VALUE, "exports", Outline::export);
             case 9 -> each(in, Integer.MAX_VALUE, "elements", this::element);
-            case 10 -> each(in, Integer.MAX_VALUE, "functions", body -> locals(part(body)));
+            case 10 -> {
+                codeBytes += in.remaining();
+                each(in, Integer.MAX_VALUE, "functions", body -> locals(part(body)));
+            }
             case 11 -> each(in, Integer.MAX_VALUE, "data segments", this::data);
             case 13 -> throw ModuleCheck.unsupported(name, "exceptions");
             default -> {}

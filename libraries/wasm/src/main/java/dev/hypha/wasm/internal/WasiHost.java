@@ -1,6 +1,10 @@
 package dev.hypha.wasm.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.List;
@@ -20,7 +24,6 @@ import run.endive.wasi.WasiPreview1;
 import run.endive.wasm.types.FunctionType;
 
 /// WASI preview 1 for one instance. It has no arguments, environment or sockets, and at most a folder that it can
-/// read. What it prints goes to the call's log. For one thread at a time.
 final class WasiHost {
     static final String MODULE = "wasi_snapshot_preview1";
 
@@ -57,6 +60,9 @@ final class WasiHost {
                 .withRandom(RANDOM)
                 .withStdout(outputs.getFirst(), false)
                 .withStderr(outputs.getLast(), false);
+        if (!guest.program.checked.limits().fixedHost()) {
+            options.withStdin(new Input());
+        }
         guest.program.folder.ifPresent(folder -> options.withDirectory(GrantedFolder.PATH, folder.root()));
         functions = Stream.of(create(options).toHostFunctions())
                 .collect(Collectors.toMap(ImportFunction::name, ImportFunction::handle));
@@ -120,6 +126,24 @@ final class WasiHost {
         outputs.forEach(Lines::flush);
     }
 
+    /// An instance may serve several calls.
+    private final class Input extends InputStream {
+        @Override
+        public int read() throws IOException {
+            return guest.streams().input.read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            return guest.streams().input.read(bytes, from, length);
+        }
+
+        @Override
+        public int available() throws IOException {
+            return guest.streams().input.available();
+        }
+    }
+
     private final class Lines extends OutputStream {
         private final String level;
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -137,6 +161,9 @@ final class WasiHost {
 
         @Override
         public void write(int next) {
+            if (level.equals("INFO")) {
+                guest.streams().printed(next);
+            }
             if (next == '\n') {
                 flush();
             } else if (line.size() < LINE_BYTES_MAX) {
@@ -148,6 +175,9 @@ final class WasiHost {
         public void flush() {
             if (line.size() > 0) {
                 guest.log(level, line.toByteArray());
+                if (level.equals("WARN")) {
+                    guest.streams().printedError(line.toString(UTF_8));
+                }
                 line.reset();
             }
         }

@@ -57,8 +57,17 @@ public final class WasmKind implements UnitKind {
                         unit.version(), "has several files; deploy one module, and others by --folder");
             }
             try (InputStream in = Files.newInputStream(module)) {
-                byte[] bytes = in.readNBytes(ModuleCheck.BYTES_MAX + 1);
-                return ModuleCheck.check(unit.version(), bytes, limits, service.hostFunctions);
+                synchronized (ModuleHeap.PARSING) {
+                    ModuleHeap.require(unit.version(), Math.min(Files.size(module), ModuleCheck.BYTES_MAX), 0);
+                    byte[] bytes = in.readNBytes(ModuleCheck.BYTES_MAX + 1);
+                    if (bytes.length <= ModuleCheck.BYTES_MAX) {
+                        ModuleHeap.require(
+                                unit.version(),
+                                bytes.length,
+                                Outline.of(unit.version(), bytes).codeBytes());
+                    }
+                    return ModuleCheck.check(unit.version(), bytes, limits, service.hostFunctions);
+                }
             }
         } catch (WasmException e) {
             throw new UnitException(String.valueOf(e.getMessage()));

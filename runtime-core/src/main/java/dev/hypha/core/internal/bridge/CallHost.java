@@ -52,6 +52,11 @@ public interface CallHost {
     /// @return takes the slot back
     Runnable lendSlot();
 
+    /// Runs an action when the call ends that this thread executes.
+    ///
+    /// @return false if there is no such call, or it has this action already
+    boolean whenCallEnds(Runnable action);
+
     /// The span in which this thread works, if the node records traces.
     Optional<TraceContext> currentTrace();
 

@@ -1,11 +1,12 @@
 package dev.hypha.core.internal.bridge;
 
+import dev.hypha.spi.internal.Services;
 import java.net.URL;
 import java.net.URLClassLoader;
 import org.jspecify.annotations.Nullable;
 
 /// The class loader of a unit. A node tells by it which unit a function or a thread belongs to.
-public abstract class UnitLoader extends URLClassLoader {
+public abstract class UnitLoader extends URLClassLoader implements Services.OfUnit {
     static {
         registerAsParallelCapable();
     }

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.coordination.CoordinationException;
+import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.spi.internal.OnceLog;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -22,12 +23,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Converts the values of registers and events. The reader chooses the type: class names in the data, as
-/// `JsonTypeInfo.Id.CLASS` writes them, are refused. The type [RawValue] stands for the stored text itself.
 ///
 /// A value is written in Jackson's plain form, which every release reads, if it comes back equal from that. Otherwise
-/// it is written with [ExactForms], if it comes back equal from those.
 public final class Json {
-    static final ObjectMapper PLAIN = builder().build();
+    static final ObjectMapper PLAIN = JacksonCaches.cleared(builder().build());
 
     private static final OnceLog LOG = new OnceLog(Json.class);
 
@@ -35,10 +34,10 @@ public final class Json {
 
     /// Loaded only for values that need it.
     private static final class Exact {
-        static final ObjectMapper MAPPER = builder()
+        static final ObjectMapper MAPPER = JacksonCaches.cleared(builder()
                 .addModule(new ExactForms())
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-                .build();
+                .build());
     }
 
     private static JsonMapper.Builder builder() {

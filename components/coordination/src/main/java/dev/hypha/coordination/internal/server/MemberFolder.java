@@ -27,7 +27,6 @@ import java.util.zip.CRC32C;
 /// The file `member` in a node's folder: its id, the bootstrap config, and the groups that it must have.
 ///
 /// It lies outside the engine's files, so that their loss is noticed. If it is lost itself, the node gets a new id
-/// and a new folder for the engine. So does a node without a folder at each start.
 public final class MemberFolder implements AutoCloseable {
     private static final RecordCodec<Content> CODEC = new RecordCodec<>(Content.class);
 
@@ -143,7 +142,7 @@ public final class MemberFolder implements AutoCloseable {
     }
 
     private static void write(Path folder, Content content) throws IOException {
-        Path draft = Files.write(folder.resolve("member.new"), withChecksum(CODEC.encode(content)));
+        Path draft = Files.write(folder.resolve(".member.hypha-draft"), withChecksum(CODEC.encode(content)));
         AtomicFiles.publish(draft, folder.resolve("member"));
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.stream.DataType;
 import dev.hypha.text.Options;
 import dev.hypha.text.RowFields;
@@ -26,17 +27,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// A result or a part of it as JSON, from which a format fills its schema. So all formats see the names, times and
-/// alternatives that JSON has. Methods throw [IllegalArgumentException] if the part is not what they ask for.
 ///
 /// @param path where it is in the result; empty for the whole
 public record ResultPart(String path, JsonNode json) {
     /// Holds the name of a sealed type's alternative.
     public static final String TYPE_FIELD = "@type";
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JacksonCaches.cleared(JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+            .build());
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     public static ResultPart of(byte[] json) throws IOException {

@@ -10,12 +10,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.hypha.spi.internal.JacksonCaches;
 import org.jspecify.annotations.Nullable;
 
 /// Converts options, failures, signals and messages. The reader names the type; class names in the data are refused.
-/// The text is ASCII, so that no database or encoding can change it.
 public final class Json {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    private static final ObjectMapper MAPPER = JacksonCaches.cleared(JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule(), new OrderedEnumSets())
             .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
@@ -30,7 +30,7 @@ public final class Json {
                     SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
                     SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+            .build());
 
     private Json() {}
 

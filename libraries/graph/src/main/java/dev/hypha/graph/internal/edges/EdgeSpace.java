@@ -11,7 +11,11 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.Services;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +57,7 @@ public interface EdgeSpace extends Closeable {
             return MEMORY;
         }
         Map<String, RowStoreProvider> providers = new TreeMap<>();
-        Services.load(RowStoreProvider.class).forEach(each -> providers.put(each.name(), each));
+        Services.loadWithUnit(RowStoreProvider.class).forEach(each -> providers.put(each.name(), each));
         RowStoreProvider provider = providers.get(type);
         if (provider == null) {
             TreeSet<String> known = new TreeSet<>(providers.keySet());
@@ -95,15 +99,25 @@ public interface EdgeSpace extends Closeable {
         return open(state.type(), job.resolve(run).resolve("worker-" + start.worker()));
     }
 
-    /// Deletes the content of a directory, except for one name.
+    /// Deletes the directories of the workers of all runs but one.
     private static void clear(Path directory, String kept) throws IOException {
         if (Files.isDirectory(directory)) {
             List<Path> old;
             try (Stream<Path> found = Files.list(directory)) {
-                old = found.filter(each -> !each.endsWith(kept)).toList();
+                old = found.filter(each -> !each.endsWith(kept) && Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
+                        .toList();
             }
             for (Path each : old) {
-                NodeFolder.deleteTree(each);
+                try (DirectoryStream<Path> workers = Files.newDirectoryStream(each, "worker-[0-9]*")) {
+                    for (Path worker : workers) {
+                        if (Files.isDirectory(worker.resolve("spill"))) {
+                            NodeFolder.deleteTree(worker);
+                        }
+                    }
+                    Files.delete(each);
+                } catch (DirectoryNotEmptyException | NoSuchFileException e) {
+                    // It has the files of others, or another worker has deleted it.
+                }
             }
         }
     }

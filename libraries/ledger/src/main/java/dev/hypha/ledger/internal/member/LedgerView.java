@@ -13,6 +13,7 @@ import dev.hypha.coordination.WriteId;
 import dev.hypha.coordination.internal.state.Result;
 import dev.hypha.coordination.internal.state.Spaces;
 import dev.hypha.ledger.Account;
+import dev.hypha.ledger.Booking;
 import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.LedgerException;
 import dev.hypha.ledger.LedgerStatus;
@@ -228,6 +229,24 @@ public final class LedgerView implements Ledger {
     @Override
     public void transfer(String to, long amount) throws InterruptedException {
         act(new Action.Transfer(to, amount));
+    }
+
+    @Override
+    public void transfer(String id, String to, long amount) throws InterruptedException {
+        act(new Action.Pay(id, "", to, amount));
+    }
+
+    @Override
+    public String send(String id, String ledger, String to, long amount) throws InterruptedException {
+        Action.Send checked = new Action.Send(ledger, to, amount);
+        return Balances.SENT + numberOf(new Action.Pay(id, checked.ledger(), to, amount));
+    }
+
+    @Override
+    public List<Booking> history(String member) throws InterruptedException {
+        return listSystem(Balances.BOOKING + member + "/", Booking.class).stream()
+                .sorted(Comparator.comparingLong(Booking::number))
+                .toList();
     }
 
     @Override

@@ -56,7 +56,7 @@ final class MemberRoutes implements Routes {
             Optional<Answer> answer = link.ask(question, Duration.ofNanos(left).plusMillis(1));
             if (answer.isPresent() && answer.get() instanceof Answer.Away away) {
                 why = "its member has not answered, as " + away.why()
-                        + ". A write may still take effect; see 'hypha ledger status'";
+                        + ". A write may still take effect; see 'hypha ledger status'" + adviceFor(first);
                 if (first instanceof Question.Act act) {
                     question = new Question.Act(act.id(), Optional.of(seenBefore), act.action());
                 }
@@ -76,6 +76,16 @@ final class MemberRoutes implements Routes {
                                 "the ledger " + ledger + " was not reached within " + Durations.text(timeout) + ": "
                                         + why),
                 0);
+    }
+
+    private static String adviceFor(Question question) {
+        return switch (question) {
+            case Question.Act(var _, var _, Action.Pay pay) ->
+                ". It is safe to repeat the payment with the id '" + pay.id() + "'";
+            case Question.Act(var _, var _, Action.Transfer _), Question.Act(var _, var _, Action.Send _) ->
+                ". Look at 'hypha ledger history' before you pay again; a payment with an id is safe to repeat";
+            default -> "";
+        };
     }
 
     private Result closedResult() {

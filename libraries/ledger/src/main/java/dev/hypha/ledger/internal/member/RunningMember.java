@@ -14,6 +14,7 @@ import dev.hypha.ledger.internal.state.Action;
 import dev.hypha.ledger.internal.state.LedgerMachine;
 import dev.hypha.ledger.internal.state.LogEntry;
 import dev.hypha.ledger.internal.state.Rosters;
+import dev.hypha.ledger.internal.state.StateFormat;
 import dev.hypha.ledger.spi.Cells;
 import dev.hypha.ledger.spi.LedgerEngine;
 import dev.hypha.spi.WireException;
@@ -32,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One organisation's member: connects the state machine with an engine, and answers that organisation's programs.
-/// Thread safe.
 public final class RunningMember implements LedgerEngine.Application, AutoCloseable {
     private static final Logger LOG = NodeLog.of(Ledger.class);
     private static final long TICK_MILLIS = 100;
     private static final long ENDORSE_MILLIS = 1000;
+    private static final long ANNOUNCE_MILLIS = 5000;
 
     private final Founding founding;
     private final String id;
@@ -53,6 +54,7 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     private long round;
     private long signedRound;
     private long endorseAt = now();
+    private long announceAt = now();
     private boolean commandsInRound;
     private volatile boolean closed;
 
@@ -79,6 +81,7 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
 
     public void start() {
         engine.start(roster(), this);
+        announcement().ifPresent(engine::submit);
         var _ = ticker.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -104,6 +107,10 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
     /// Cancelling the answer ends the repetitions of a command.
     public CompletableFuture<Answer> ask(Question question) {
         return switch (question) {
+            case Question.Act act
+            when (act.action() instanceof Action.Send send && send.ledger().equals(id))
+                    || (act.action() instanceof Action.Pay pay && pay.ledger().equals(id)) ->
+                refusal("HYP-LEDGER-007 tokens that are sent to their own ledger would be lost; transfer them");
             case Question.Act(long number, Optional<Long> after, Action action) ->
                 send(new LogEntry(number, after.orElse(outcomes), action), Optional.empty());
             case Question.Read(Query query) -> send(unrecorded(new Action.Marker()), Optional.of(query));
@@ -207,11 +214,23 @@ public final class RunningMember implements LedgerEngine.Application, AutoClosea
                 }
                 unproven = machine().rosters().unproven().filter(_ -> active && now() >= endorseAt);
             }
+            if (active) {
+                announcement().ifPresent(commands::add);
+            }
             commands.forEach(engine::submit);
             unproven.ifPresent(this::endorse);
         } catch (RuntimeException e) {
             LOG.error("the member {} of {} has failed to send its commands, and tries again", self, ledger(), e);
         }
+    }
+
+    private synchronized Optional<byte[]> announcement() {
+        if (now() < announceAt || !machine().awaitedMembers().contains(self)) {
+            return Optional.empty();
+        }
+        announceAt = now() + ANNOUNCE_MILLIS;
+        return Optional.of(LogEntry.CODEC.encode(
+                new LogEntry(ThreadLocalRandom.current().nextLong(), outcomes, StateFormat.ANNOUNCEMENT)));
     }
 
     /// Every member does this, because any one of them may be down.

@@ -66,5 +66,18 @@ public sealed interface Action {
         }
     }
 
+    /// A [Transfer] or a [Send] that takes effect once for its id. It needs format 2.
+    ///
+    /// @param ledger empty for a transfer
+    record Pay(String id, String ledger, String to, long amount) implements Action {
+        public Pay {
+            Account.checkAmount(amount);
+            if (!id.matches("[\\w./:@-]{1,100}")) {
+                throw new LedgerException(
+                        "HYP-LEDGER-007 the id of a payment has 1 to 100 of the characters a-z A-Z 0-9 _ . / : @ -");
+            }
+        }
+    }
+
     record Import(Receipt receipt) implements Action {}
 }

@@ -1,9 +1,11 @@
 package dev.hypha.ledger.internal.state;
 
 import dev.hypha.ledger.Account;
+import dev.hypha.ledger.Booking;
 import dev.hypha.ledger.Member;
 import dev.hypha.ledger.Motion;
 import dev.hypha.ledger.Roster;
+import dev.hypha.ledger.internal.proof.RegisterCell;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,14 +21,21 @@ public final class Balances {
     /// These registers are never deleted, because their receipts may be needed at any time.
     private static final long SENDS_MAX = 100_000;
 
+    /// The beginning of the registers of bookings, which the member, a slash and a number follow.
+    public static final String BOOKING = "booking/";
+
+    private static final String LAST_BOOKING = "last-booking/";
+    private static final int BOOKINGS_KEPT = 10_000;
     private static final String SENDS = "sends/";
     private static final String TOO_FEW = "HYP-LEDGER-007 too few tokens";
 
     private final RegisterStore registers;
     private final Rosters rosters;
+    private final StateFormat format;
     private final Map<String, Account> accounts = new TreeMap<>();
 
-    Balances(RegisterStore registers, Rosters rosters) {
+    Balances(RegisterStore registers, Rosters rosters, StateFormat format) {
+        this.format = format;
         this.registers = registers;
         this.rosters = rosters;
         registers.listSystem(ACCOUNT, Account.class).forEach(each -> accounts.put(each.member(), each));
@@ -46,6 +55,19 @@ public final class Balances {
     private void add(String member, long amount) {
         Account before = of(member);
         store(new Account(member, before.balance() + amount, before.bonded(), before.bound()));
+    }
+
+    private void book(String member, String kind, long amount, String other, String id) {
+        if (format.isLatest()) {
+            long number = registers.getSystem(LAST_BOOKING + member, Long.class).orElse(0L) + 1;
+            registers.putSystem(LAST_BOOKING + member, Long.toString(number));
+            registers.putSystem(
+                    BOOKING + member + "/" + number,
+                    new Booking(number, kind, amount, of(member).balance(), other, id));
+            if (number > BOOKINGS_KEPT) {
+                registers.delete(RegisterCell.SYSTEM, BOOKING + member + "/" + (number - BOOKINGS_KEPT));
+            }
+        }
     }
 
     private void checkMember(String name) {
@@ -73,16 +95,20 @@ public final class Balances {
         }
     }
 
-    void issue(String to, long amount) {
+    /// @param source the ledger that has sent them; empty for new ones
+    void issue(String to, long amount, String source) {
         checkIssue(to, amount);
         add(to, amount);
+        book(to, source.isEmpty() ? "issue" : "import", amount, source, "");
     }
 
-    void transfer(String from, String to, long amount) {
+    void transfer(String from, String to, long amount, String id) {
         checkMember(to);
         checkFree(from, amount);
         add(from, -amount);
+        book(from, "transfer", -amount, to, id);
         add(to, amount);
+        book(to, "transfer", amount, from, id);
     }
 
     void bond(String member, long amount) {
@@ -94,7 +120,7 @@ public final class Balances {
     }
 
     /// Returns the number that follows [#SENT] in the key of the new register.
-    long send(String from, Action.Send send) {
+    long send(String from, Action.Send send, String id) {
         checkFree(from, send.amount());
         long sends = registers.getSystem(SENDS + from, Long.class).orElse(0L);
         if (sends >= SENDS_MAX) {
@@ -104,6 +130,7 @@ public final class Balances {
         registers.putSystem(SENDS + from, Long.toString(sends + 1));
         long number = registers.table.revision() + 1;
         registers.putSystem(SENT + number, send);
+        book(from, "send", -send.amount(), send.to(), id);
         return number;
     }
 

@@ -111,7 +111,8 @@ public final class Imports {
                 List.of(new Write(terms.space(), key, Optional.of(receipt.value()), Condition.always())),
                 locks.table);
         registers.putSystem(seenKey, Long.toString(receipt.revision()));
-        credit.ifPresent(sent -> balances.issue(sent.to(), sent.amount()));
+        credit.ifPresent(sent ->
+                balances.issue(sent.to(), sent.amount(), terms.founding().name()));
         store(new Trusted(
                 terms,
                 roster,

@@ -21,7 +21,6 @@ import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
 
 /// The state of a ledger. Its cells depend only on the commands and their authors: not on clocks, on messages, or on
-/// whether it was loaded in between. For one thread at a time.
 ///
 /// | cells | of |
 /// |---|---|
@@ -31,12 +30,12 @@ import java.util.function.LongSupplier;
 /// | `o/MEMBER/PAGE`, `i/...` | [Outcomes], [WriteIds] |
 /// | `e/NUMBER` | [Rosters] |
 public final class LedgerMachine implements AutoCloseable {
-    private static final String FORMAT_CELL = "format";
-    private static final long FORMAT = 1;
 
     private final ChangedCells changes = new ChangedCells();
     private final Budgets budgets = new Budgets();
     private final LongSupplier clock;
+    private final StateFormat format;
+    private final Payments payments;
     private final Outcomes outcomes;
     private final Rosters rosters;
     private final Operations operations;
@@ -52,10 +51,7 @@ public final class LedgerMachine implements AutoCloseable {
     public LedgerMachine(Founding founding, Cells state, LongSupplier clock) {
         this.clock = clock;
         StoredCells stored = new StoredCells(state);
-        if (!stored.isEmpty() && stored.number(FORMAT_CELL) != FORMAT) {
-            throw new LedgerException("HYP-LEDGER-010 the state has format " + stored.number(FORMAT_CELL)
-                    + ", and this release reads " + FORMAT + "; run the release that wrote it");
-        }
+        format = new StateFormat(stored, changes);
         outcomes = new Outcomes(stored, changes);
         Timers timers = new Timers(stored, changes, clock);
         RegisterStore registers = new RegisterStore(founding.id(), stored, changes, timers);
@@ -63,13 +59,14 @@ public final class LedgerMachine implements AutoCloseable {
         rosters = new Rosters(founding, registers, stored, changes);
         RuleModules modules = new RuleModules(registers, budgets);
         SpaceGuard guard = new SpaceGuard(registers, locks, modules);
-        Balances balances = new Balances(registers, rosters);
+        Balances balances = new Balances(registers, rosters, format);
+        payments = new Payments(registers, balances);
         operations = new Operations(guard, registers, locks, new WriteIds(stored, changes, timers), timers, budgets);
         motions = new Motions(
                 guard, rosters, modules, balances, new Imports(founding.id(), registers, guard, locks, balances));
-        proposals = new Proposals(registers, motions, budgets);
+        proposals = new Proposals(registers, motions, budgets, format);
         if (stored.isEmpty()) {
-            changes.putNumber(FORMAT_CELL, FORMAT);
+            format.store();
             founding.spaces().forEach(guard::set);
         }
     }
@@ -87,6 +84,13 @@ public final class LedgerMachine implements AutoCloseable {
             return Optional.empty();
         }
         Action action = entry.action();
+        if (action instanceof Action.Pay && !format.isLatest()) { // a release cannot read it, and so changes nothing
+            return Optional.of(new Decided(
+                    entry.id(),
+                    new Result.NotPossible(
+                            "HYP-LEDGER-010 payments have ids once all members run a release that knows them; "
+                                    + awaitedMembers() + " must start or be upgraded")));
+        }
         boolean repeatable =
                 action instanceof Action.Marker || action instanceof Action.Elapsed || action instanceof Action.Endorse;
         return Optional.of(new Decided(
@@ -114,7 +118,11 @@ public final class LedgerMachine implements AutoCloseable {
     private Result run(String author, Action action) {
         switch (action) {
             case Action.Operate(Command command) -> {
-                return operations.apply(author, command);
+                Result result = operations.apply(author, command);
+                if (action.equals(StateFormat.ANNOUNCEMENT)) {
+                    format.advanceIfAllKnow(rosters.current(), operations.ids());
+                }
+                return result;
             }
             case Action.Marker() -> {}
             case Action.Elapsed(List<Long> timers) ->
@@ -134,10 +142,13 @@ public final class LedgerMachine implements AutoCloseable {
                 rosters.endorse(handover);
             }
             case Action.Upload piece -> motions.modules().upload(author, piece);
-            case Action.Transfer(String to, long amount) -> motions.balances().transfer(author, to, amount);
+            case Action.Transfer(String to, long amount) -> motions.balances().transfer(author, to, amount, "");
+            case Action.Pay payment -> {
+                return new Result.Written(payments.pay(author, payment));
+            }
             case Action.Bond(long amount) -> motions.balances().bond(author, amount);
             case Action.Send send -> {
-                return new Result.Written(motions.balances().send(author, send));
+                return new Result.Written(motions.balances().send(author, send, ""));
             }
             case Action.Import(Receipt receipt) -> {
                 budgets.spend(Budgets.SIGNATURE
@@ -196,6 +207,11 @@ public final class LedgerMachine implements AutoCloseable {
     /// The timers that this member should report now.
     public List<Long> dueTimers() {
         return operations.timers().due();
+    }
+
+    /// The members that have not sent [StateFormat#ANNOUNCEMENT].
+    public List<String> awaitedMembers() {
+        return format.awaited(rosters.current(), operations.ids());
     }
 
     public Rosters rosters() {

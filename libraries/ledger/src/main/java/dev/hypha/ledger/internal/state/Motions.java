@@ -42,7 +42,7 @@ record Motions(SpaceGuard guard, Rosters rosters, RuleModules modules, Balances 
                 rosters.announce(roster);
                 return Proposal.Status.APPROVED;
             }
-            case Motion.Issue(String to, long amount) -> balances.issue(to, amount);
+            case Motion.Issue(String to, long amount) -> balances.issue(to, amount, "");
             case Motion.Trust terms -> imports.trust(terms);
         }
         return Proposal.Status.COMMITTED;

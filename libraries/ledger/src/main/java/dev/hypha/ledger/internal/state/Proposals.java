@@ -27,14 +27,23 @@ public final class Proposals {
     private static final int KEPT = 100;
     private static final int BYTES_MAX = 32 << 10;
     private static final long FUEL = 200_000;
+
+    // They are stored, and so never change.
+    private static final String OUTDATED =
+            "HYP-LEDGER-005 the rules have changed since it was proposed; propose it again";
+    private static final String TOO_FEW =
+            "HYP-LEDGER-003 the space needs more approvals than it has writers; propose other rules";
+
     private static final String LAST = "last-proposal";
 
     private final RegisterStore registers;
     private final Motions motions;
     private final Budgets budgets;
+    private final StateFormat format;
     private final NavigableMap<Long, Proposal> byId = new TreeMap<>();
 
-    Proposals(RegisterStore registers, Motions motions, Budgets budgets) {
+    Proposals(RegisterStore registers, Motions motions, Budgets budgets, StateFormat format) {
+        this.format = format;
         this.registers = registers;
         this.motions = motions;
         this.budgets = budgets;
@@ -113,7 +122,8 @@ public final class Proposals {
             List<String> possible = motions.votersOn(motion).stream()
                     .filter(each -> !proposal.rejections().contains(each))
                     .toList();
-            store(motions.isCarried(motion, possible) ? proposal : with(proposal, Proposal.Status.REJECTED, ""));
+            String reason = format.isLatest() && !motions.isCarried(motion, motions.votersOn(motion)) ? TOO_FEW : "";
+            store(motions.isCarried(motion, possible) ? proposal : with(proposal, Proposal.Status.REJECTED, reason));
             return;
         }
         Proposal decided;
@@ -125,6 +135,22 @@ public final class Proposals {
             decided = with(proposal, Proposal.Status.REFUSED, e.code() + " the motion is not valid");
         }
         store(decided);
+        if (format.isLatest()
+                && decided.status() == Proposal.Status.COMMITTED
+                && motion instanceof Motion.SetRules(SpaceRules rules)) {
+            refuseOutdated(rules);
+        }
+    }
+
+    /// A proposal has all fields of the rules as they were, so it would put back what these have changed.
+    private void refuseOutdated(SpaceRules changed) {
+        for (Proposal each : open()) {
+            if (each.motion() instanceof Motion.SetRules(SpaceRules other)
+                    && !other.equals(changed)
+                    && motions.guard().find(other.space()).equals(Optional.of(changed))) {
+                store(with(each, Proposal.Status.REFUSED, OUTDATED));
+            }
+        }
     }
 
     /// Ends the proposal of the roster that has taken office, and those of members that have left. An approval was
@@ -145,6 +171,20 @@ public final class Proposals {
                         each.rejections().stream().filter(stays).toList()));
             }
         }
+        if (format.isLatest()) {
+            countAgain();
+        }
+    }
+
+    /// The votes may decide a proposal under the new roster.
+    private void countAgain() {
+        var _ = budgets.begin(RegisterCell.SYSTEM);
+        for (Proposal each : open()) {
+            if (each.equals(byId.get(each.id()))) {
+                count(each);
+            }
+        }
+        budgets.endRound();
     }
 
     private static Proposal with(Proposal old, Proposal.Status status, String reason) {

@@ -55,6 +55,7 @@ public final class RuleModules {
     public static LocalModule load(byte[] module, long fuel, HostFunctions.Body read) {
         WasmOptions options = WasmOptions.DEFAULT
                 .metered(fuel)
+                .fixedHost()
                 .memory(16 << 20)
                 .output(4 << 20)
                 .time(Duration.ofDays(365))

@@ -54,10 +54,13 @@ final class SpaceGuard {
         if (space.equals(RegisterCell.SYSTEM)) {
             throw Refusal.notAllowed("only the ledger itself writes the space 'ledger'; use another one");
         }
-        return Optional.ofNullable(bySpace.get(space))
-                .or(() -> Optional.ofNullable(bySpace.get(SpaceRules.OTHERS)))
+        return find(space)
                 .orElseThrow(() -> Refusal.notAllowed("there is no space '" + space + "', only " + bySpace.keySet()
                         + "; 'hypha ledger propose space' creates one"));
+    }
+
+    Optional<SpaceRules> find(String space) {
+        return Optional.ofNullable(bySpace.get(space)).or(() -> Optional.ofNullable(bySpace.get(SpaceRules.OTHERS)));
     }
 
     SpaceRules rulesForDirectWrite(String author, String space) {

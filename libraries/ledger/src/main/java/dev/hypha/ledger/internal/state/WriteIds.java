@@ -34,6 +34,10 @@ final class WriteIds {
         return revisionsOfMember.computeIfAbsent(cell.split("/", 3)[1], _ -> new HashMap<>());
     }
 
+    boolean has(String cell) {
+        return beside(cell).containsKey(cell);
+    }
+
     Result once(String cell, LongSupplier commit) {
         long revision = decide(cell, commit);
         return revision != RULED_OUT

@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.hypha.spi.internal.JacksonCaches;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.StreamDefaults;
@@ -42,7 +43,7 @@ import java.util.Objects;
 /// Jackson as events need it: it invents no value, cuts none, and its refusals become short sentences.
 public final class StrictJson {
     /// The mapper of the default format.
-    public static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class, false);
+    public static final ObjectMapper MAPPER = JacksonCaches.cleared(create(EventFormat.DEFAULT, Object.class, false));
 
     private StrictJson() {}
 
@@ -58,7 +59,7 @@ public final class StrictJson {
 
     /// Loaded only for jobs that need it.
     private static final class WithGetters {
-        static final ObjectMapper MAPPER = create(EventFormat.DEFAULT, Object.class, true);
+        static final ObjectMapper MAPPER = JacksonCaches.cleared(create(EventFormat.DEFAULT, Object.class, true));
     }
 
     private static ObjectMapper create(EventFormat format, Class<?> events, boolean writesGetters) {
