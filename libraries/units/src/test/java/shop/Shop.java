@@ -9,12 +9,17 @@ import dev.hypha.Placement;
 import dev.hypha.Shared;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.blobs.Sharing;
+import dev.hypha.coordination.Coordination;
+import dev.hypha.coordination.Registers;
 import dev.hypha.durable.Durable;
 import dev.hypha.spi.NodeSetup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +28,12 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Logger;
 
 /// The functions of the tests. Their class path has this version, and `ShopBuild` compiles others from the same text.
 public final class Shop {
@@ -53,6 +61,7 @@ public final class Shop {
                 throw new IllegalStateException(why);
             });
             node.setting("closed").ifPresent(file -> node.closeAtEnd(() -> Files.writeString(Path.of(file), "")));
+            node.setting("blocks").ifPresent(_ -> node.closeAtEnd(() -> new CountDownLatch(1).await()));
             node.bind(Shop.class, new Shop(node.setting("greeting").orElse("hello")));
         }
     }
@@ -173,5 +182,51 @@ public final class Shop {
         };
         Thread.ofPlatform().daemon().name("forgotten platform thread").start(wait);
         Thread.ofVirtual().name("forgotten virtual thread").start(wait);
+    }
+
+    /// As libraries of cryptography bring one.
+    public static final class Ciphers extends Provider {
+        private static final long serialVersionUID = 1;
+
+        public Ciphers() {
+            super("shop", "1", VERSION);
+        }
+    }
+
+    @DistributedFunction
+    public static int addProvider() {
+        return Security.addProvider(new Ciphers());
+    }
+
+    @DistributedFunction
+    public static boolean isReady() {
+        return !VERSION.equals("2");
+    }
+
+    @DistributedFunction
+    public static boolean hasResource(String name) {
+        return Shop.class.getClassLoader().getResource(name) != null;
+    }
+
+    /// Keeps the unit in memory until the filter is removed.
+    @DistributedFunction
+    public static void leak() {
+        Logger.getGlobal().setFilter(_ -> true);
+    }
+
+    @DistributedFunction
+    public static Reached remember() throws InterruptedException {
+        Registers<Reached> steps =
+                Coordination.of(TaskContext.current().runtime()).registers("steps", Reached.class);
+        steps.put("last", new Reached(1));
+        return steps.get("last").orElseThrow().value();
+    }
+
+    @DistributedFunction
+    public static long priceInPool(Shared<Tariff> tariff) throws InterruptedException, ExecutionException {
+        Sharing sharing = Sharing.of(TaskContext.current().runtime());
+        FutureTask<Tariff> read = new FutureTask<>(() -> sharing.get(tariff));
+        ForkJoinPool.commonPool().execute(read);
+        return read.get().cents().get("tea");
     }
 }

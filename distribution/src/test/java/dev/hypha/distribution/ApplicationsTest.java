@@ -4,11 +4,14 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.Fixtures;
 import dev.hypha.testkit.internal.PortClaims;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,5 +132,32 @@ class ApplicationsTest {
 
         long bytes = Long.parseLong(run(project, "cat lib/*.jar | wc -c").strip());
         assertTrue(bytes < 12_000_000, bytes + " bytes");
+    }
+
+    @Test
+    void asAUnitThatLeavesItsWorkerWell() throws Exception {
+        Fixtures.copy(Path.of("src/test/applications/unit"), project);
+        run(project, "mvn -B -q -Dhypha.version=" + MavenBundle.VERSION + " -Pshaded,boot package " + COPY + "lib");
+        // A header, and one function of 8 MiB.
+        Files.write(
+                project.resolve("large.wasm"),
+                Arrays.copyOf(
+                        HexFormat.of()
+                                .parseHex(
+                                        "0061736d01000000" + "010401600000" + "03020100" + "0a85808004" + "0180808004"),
+                        28 + (8 << 20)));
+        try (UnitNode node = UnitNode.start(project, "coordination.algorithm=single\nunits.keep-loaded=1ms")) {
+            assertHas(node.run("""
+   deploy shop:plain target/original-shop-1.jar lib/*.jar --check shop.Shop.works
+   deploy shop:shaded target/shop-1.jar --check shop.Shop.works
+   deploy shop:boot target/shop-1-boot.jar && exit 1
+   deploy shop:bare target/original-shop-1.jar --check shop.Shop.works && exit 1
+   deploy large:1 large.wasm && exit 1
+   deploy shop:provided target/original-shop-1.jar lib/log4j*.jar --check shop.Shop.works
+   """), "an executable jar of Spring Boot", "LogManager", "MB of heap");
+            String loaders = "\"$JAVA_HOME/bin/jcmd\" " + node.process().pid()
+                    + " GC.class_histogram | awk '/UnitClassLoader$/ {print $2}'";
+            Await.value(() -> node.run(loaders).strip(), "1"::equals);
+        }
     }
 }

@@ -98,7 +98,10 @@ class LauncherTest {
     @Test
     void aCacheOfTheInstallationIsUsedWhileItFits() throws Exception {
         String container = "export LIMIT=536870912; ";
+        Path foreign = Files.createFile(
+                Files.createDirectory(folder.resolve("my hypha/cache")).resolve("shop.aot"));
         shell(container + "hypha cache; hypha cache");
+        assertTrue(Files.exists(foreign));
         assertEquals(1, trainings().size());
         String started = shell(container + "hypha node");
         assertTrue(started.contains("/my hypha/cache/classes.") && started.contains("-Xmx161m"), started);

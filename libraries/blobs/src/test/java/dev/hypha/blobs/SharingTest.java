@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -193,6 +195,21 @@ class SharingTest {
                         "node node-2 cannot write to", () -> nodes.sharing().put(Prices.of(2)));
             }
             assertEquals(List.of(), nodes.blobs("node-1"));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClosedFileIsUnmappedWithoutACollection() throws Exception {
+        Path maps = Path.of("/proc/self/maps");
+        try (Nodes nodes = Nodes.start(1, folder, "")) {
+            try (Share<MemorySegment> file = nodes.sharing().file(Files.writeString(folder.resolve("model"), "abc"))) {
+                assertEquals(3, nodes.run("node-1", ShopCalls.keep(file.ref())));
+                assertTrue(Files.readString(maps).contains(folder.toRealPath().toString()));
+            }
+            Await.until(
+                    () -> !Files.readString(maps).contains(folder.toRealPath().toString()));
+            assertFalse(Shop.KEPT.get().scope().isAlive());
         }
     }
 }

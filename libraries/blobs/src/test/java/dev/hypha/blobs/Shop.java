@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The functions of the tests.
 final class Shop {
     static final Map<String, CountDownLatch> GATES = new ConcurrentHashMap<>();
+
+    static final AtomicReference<MemorySegment> KEPT = new AtomicReference<>();
 
     record Price(int cents, String text) {}
 
@@ -85,5 +88,11 @@ final class Shop {
     @DistributedFunction(idempotent = true)
     static int one() {
         return 1;
+    }
+
+    @DistributedFunction
+    static long keep(Shared<MemorySegment> file) {
+        KEPT.set(file.get());
+        return size(file);
     }
 }

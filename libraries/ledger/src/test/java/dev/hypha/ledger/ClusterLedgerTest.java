@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.ledger.host.MemoryLedger;
+import dev.hypha.testkit.internal.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,10 @@ class ClusterLedgerTest {
             assertEquals(
                     4,
                     NodeBridge.of(first).metrics().read("hypha.ledger.weight").size());
-            assertEquals(Map.of("a", 1L), NodeBridge.of(first).metrics().read("hypha.ledger.commands"));
+            // Each member also announces its format.
+            Await.value(
+                    () -> NodeBridge.of(first).metrics().read("hypha.ledger.commands"),
+                    Map.of("a", 2L, "b", 1L, "c", 1L, "d", 1L)::equals);
             assertRefused(
                     "HYP-LEDGER-003",
                     () -> ledger.registers("releases", Long.class).put("v7", 1L));

@@ -402,4 +402,25 @@ public abstract class LedgerScenarios {
             assertEquals(2, here.get(key).orElseThrow().value());
         }
     }
+
+    @Test
+    void aPaymentWithAnIdIsMadeOnceAndProposalsDoNotUndoEachOther() throws Exception {
+        Ledger a = members.of("a");
+        Steps.carry(members, new Motion.Issue("a", 100));
+        a.transfer("invoice-1", "b", 30);
+        a.transfer("invoice-1", "b", 30);
+        assertRefused("belongs to another payment", () -> a.transfer("invoice-1", "c", 30));
+        assertEquals(List.of(new Booking(1, "transfer", 30, 30, "a", "invoice-1")), a.history("b"));
+        assertEquals(a.send("s", "0".repeat(64), "x", 5), a.send("s", "0".repeat(64), "x", 5));
+        assertEquals(65, a.history("a").getLast().balance());
+        assertRefused("HYP-LEDGER-", () -> a.send(members.founding().id(), "b", 5));
+
+        long writers = a.propose(
+                        new Motion.SetRules(new SpaceRules("prices", List.of("a", "b", "c"), 0, Optional.empty())))
+                .id();
+        Steps.carry(members, new Motion.SetRules(SpaceRules.approvedBy("prices", 3)));
+        assertEquals(Status.REFUSED, a.proposal(writers).status());
+        assertRefused(
+                "needs 3 approvals", () -> a.registers("prices", Long.class).put("tea", 1L));
+    }
 }

@@ -117,4 +117,14 @@ record Nodes(TestCluster cluster, DeployKey key, Path folder) implements AutoClo
     public void close() {
         cluster.close();
     }
+
+    String warnings() throws InterruptedException {
+        return String.join("\n", units().list().warnings());
+    }
+
+    void restart(String worker) throws InterruptedException {
+        cluster.kill(worker);
+        cluster.restart(worker);
+        cluster.awaitConnected();
+    }
 }

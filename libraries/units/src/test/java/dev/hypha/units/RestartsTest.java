@@ -1,17 +1,24 @@
 package dev.hypha.units;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.ORDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.coordination.Coordination;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Fixtures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,6 +96,68 @@ class RestartsTest {
             assertEquals("notes:2", copy.version());
             assertTrue(copy.active());
             assertEquals(List.of("notes.jar"), copy.content().files());
+        }
+    }
+
+    @Test
+    void aUnitOutlastsATimeInWhichItsKeyIsNotTrusted() throws Exception {
+        AtomicBoolean isTrusted = new AtomicBoolean(true);
+        DeployKey other = DeployKey.generate();
+        try (Nodes nodes = Nodes.start(1, folder, "", (name, node) -> {
+            if (!isTrusted.get()) {
+                Nodes.configure(
+                        node,
+                        folder.resolve("other.yaml"),
+                        "units: {trusted-keys: ['" + other.publicKey() + "'], folder: '" + folder.resolve(name) + "'}");
+            }
+        })) {
+            nodes.activate("1");
+            List<Path> files = nodes.files("node-1");
+            isTrusted.set(false);
+            nodes.restart("node-1");
+            assertEquals(List.of("untrusted"), nodes.states("shop:1"));
+            assertEquals(Map.of("shop", nodes.key().publicKey()), nodes.units().signers());
+            nodes.units().deploy(Deployment.of("other:1", ShopBuild.of("2")), other);
+            nodes.units().remove("other", other, Duration.ofMinutes(1));
+            Await.until(() -> Set.copyOf(nodes.files("node-1")).equals(Set.copyOf(files)));
+            isTrusted.set(true);
+            nodes.restart("node-1");
+            nodes.assertServes("1");
+        }
+    }
+
+    @Test
+    void aWorkerThatReturnsDoesNotSetUpWhatWasRemoved() throws Exception {
+        try (Nodes nodes = Nodes.start(2, folder)) {
+            nodes.activate("1");
+            nodes.activate("withdrawn");
+            nodes.cluster().kill("node-2");
+            Await.until(
+                    () -> nodes.states("shop:1").size() == 1 && nodes.warnings().isEmpty());
+            nodes.units().activate("shop:1", nodes.key());
+            nodes.units().remove("shop:withdrawn", nodes.key(), Duration.ofMinutes(1));
+            System.clearProperty("shop.initialized.withdrawn");
+            nodes.cluster().restart("node-2");
+            nodes.cluster().awaitConnected();
+            nodes.assertServes("1");
+            assertNull(System.getProperty("shop.initialized.withdrawn"));
+        }
+    }
+
+    /// The fixture is a unit that got `notes:2` while the only worker with `notes:1` was down.
+    @Test
+    void aConflictOfTheFirstFormatOpens() throws Exception {
+        Fixtures.copy(Path.of("src/test/resources/conflict-1"), folder);
+        String units = "units: {trusted-keys: ['"
+                + Files.readString(folder.resolve("public-key")).strip() + "'], folder: '" + folder + "'}";
+        try (TestCluster cluster = TestCluster.start(
+                1, ClusterTransport.TCP, 1, (_, node) -> Nodes.configure(node, folder.resolve("node.yaml"), units))) {
+            UnitListing all = Await.value(
+                    Units.of(cluster.client())::list, it -> !it.copies().isEmpty());
+            assertEquals(
+                    Map.of("notes:1", false, "notes:2", true),
+                    all.copies().stream().collect(Collectors.toMap(UnitCopy::version, UnitCopy::active)));
+            assertHas(all.warnings().toString(), "HYP-UNIT-012");
         }
     }
 }

@@ -42,7 +42,8 @@ final class ShopBuild {
             Path classes = Files.createDirectory(folder.resolve("classes"));
             String classPath = JvmCommand.ownClassPath().stream()
                     .map(Path::toString)
-                    .filter(each -> each.matches(".*(annotations|runtime-api|processor|javapoet|jspecify|durable).*"))
+                    .filter(each -> each.matches(
+                            ".*(annotations|runtime-api|processor|javapoet|jspecify|durable|blobs|coordination).*"))
                     .collect(Collectors.joining(File.pathSeparator));
             String file = Files.writeString(folder.resolve("Shop.java"), source).toString();
             assertEquals(

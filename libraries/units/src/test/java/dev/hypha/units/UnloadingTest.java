@@ -3,6 +3,7 @@ package dev.hypha.units;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static dev.hypha.units.Nodes.ORDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
@@ -14,10 +15,13 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +57,7 @@ class UnloadingTest {
                         new Shop.Quote("v" + number, 9),
                         nodes.run(ShopCalls.quote(ORDER).in("shop")));
                 assertHas(nodes.run(ShopCalls.price(tariff.ref(), "tea").in("shop")), " 5 ");
+                assertEquals(new Shop.Reached(1), nodes.run(ShopCalls.remember().in("shop")));
                 loaders.add(loaderOf(nodes, version));
                 if (number > 1) {
                     nodes.units().remove("shop:" + (number - 1), nodes.key(), Duration.ofMinutes(1));
@@ -98,6 +103,44 @@ class UnloadingTest {
                     "[forgotten platform thread, forgotten virtual thread]");
         } finally {
             Files.writeString(end, "");
+        }
+    }
+
+    @Test
+    void theNextVersionTakesOverASecurityProvider() throws Exception {
+        try (Nodes nodes = Nodes.start(1, folder)) {
+            for (String version : List.of("1", "2")) {
+                nodes.activate(version);
+                nodes.run(ShopCalls.addProvider().in("shop"));
+            }
+            assertEquals("1", Security.getProvider("shop").getInfo());
+            nodes.units().remove("shop:1", nodes.key(), Duration.ofMinutes(1));
+            Await.until(() -> Optional.ofNullable(Security.getProvider("shop"))
+                    .filter(it -> it.getInfo().equals("2"))
+                    .isPresent());
+        }
+        assertNull(Security.getProvider("shop"));
+    }
+
+    @Test
+    void aCloseThatBlocksAndALeakAreReportedAndHoldUpNoOtherVersion() throws Exception {
+        try (Nodes nodes = Nodes.start(1, folder)) {
+            Path closed = folder.resolve("closed");
+            for (Deployment each : List.of(
+                    Deployment.of("stuck:1", ShopBuild.of("1")).setting("blocks", "yes"),
+                    Deployment.of("leaky:1", ShopBuild.of("1")).setting("closed", closed.toString()))) {
+                nodes.units().deploy(each, nodes.key());
+                nodes.run(ShopCalls.leak().in(each.version()));
+                nodes.units().remove(each.version(), nodes.key(), Duration.ofMinutes(1));
+            }
+            Await.until(() -> Files.exists(closed));
+            Await.until(() -> nodes.warnings().contains("stuck:1 on node node-1 has not closed"));
+            Await.until(() -> {
+                System.gc();
+                return nodes.warnings().contains("leaky:1 on node node-1 is still in memory");
+            });
+        } finally {
+            Logger.getGlobal().setFilter(null);
         }
     }
 }

@@ -162,4 +162,31 @@ class GuestTest {
             System.setErr(before);
         }
     }
+
+    @Test
+    void aCommandHasStandardStreamsAndAPanicHasItsText() throws Exception {
+        try (LocalModule command = load("command", SMALL)) {
+            assertEquals("Grüße\n", text(command, "_start", "Grüße\n"));
+            assertFails(
+                    () -> call(command, "_start", "panic: no such article\n1\n2\n3\n4\n"),
+                    "HYP-WASM-003",
+                    "panic: no such article");
+        }
+    }
+
+    @Test
+    void aHostFunctionTakesSeveralBlocks() throws Exception {
+        List<Integer> lengths = new ArrayList<>();
+        HostFunctions host = HostFunctions.NONE.withSeveral("kv_write", inputs -> {
+            inputs.forEach(each -> lengths.add(each.length));
+            return new byte[0];
+        });
+        byte[] module = Files.readAllBytes(Guests.path("pair"));
+        WasmOptions granted = SMALL.hostFunctions("kv_write");
+        try (LocalModule pair = LocalModule.load("pair", module, granted, Map.of(), host)) {
+            call(pair, "write", "key");
+        }
+        assertEquals(List.of(3, 2), lengths);
+        assertFails(() -> LocalModule.load("pair", module, granted.fixedHost(), Map.of(), host), "error_get");
+    }
 }

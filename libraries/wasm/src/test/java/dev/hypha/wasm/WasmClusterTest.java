@@ -167,6 +167,12 @@ class WasmClusterTest {
                     Durable.of(cluster.client())
                             .submit("order-1", echo.call(order))
                             .join());
+            assertEquals(
+                    order,
+                    Durable.of(cluster.client())
+                            .find("order-1", Order.class)
+                            .orElseThrow()
+                            .join());
         }
     }
 

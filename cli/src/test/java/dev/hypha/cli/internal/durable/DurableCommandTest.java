@@ -92,6 +92,8 @@ class DurableCommandTest {
             assertSaid(0, cluster.as("admin", "durable", "signal", first.id(), "answer", "007", "--text"), "sent");
             assertEquals("007", first.join());
             assertSaid(1, cluster.as("admin", "durable", "signal", first.id(), "answer", "late"), "not sent");
+            assertSaid(0, cluster.as("viewer", "durable", "timeline", first.id()), "check", "answer");
+            assertSaid(0, cluster.run("durable", "schema"), "CREATE TABLE");
             assertSaid(1, cluster.as("admin", "durable", "delete", "order/3", "order/2"), "deleted order/2", "order/3");
 
             assertSaid(

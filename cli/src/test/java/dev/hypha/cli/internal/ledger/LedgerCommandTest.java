@@ -135,7 +135,14 @@ class LedgerCommandTest {
 
         pass("issue a 100");
         for (String each : List.of("b", "c", "d")) {
-            ask("transfer " + each + " 20");
+            ask("transfer " + each + " 20 --id for-" + each);
+            ask("transfer " + each + " 20 --id for-" + each);
+            assertEquals(
+                    1,
+                    ask("history " + each)
+                            .lines()
+                            .filter(line -> line.contains("transfer"))
+                            .count());
             all.member(each).bond(20);
         }
         assertFails(1, "[a] have bonded nothing", online("propose roster --by-stake"));

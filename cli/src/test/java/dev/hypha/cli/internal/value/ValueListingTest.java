@@ -12,6 +12,7 @@ import dev.hypha.cli.LiveCluster.Said;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class ValueListingTest {
                 rules:
                   - {name: all, effect: allow, principals: ["spiffe://shop/client/web", "spiffe://shop/node/*"], functions: ["*"],
                      permissions: [call]}
+                  - {name: admin, effect: allow, principals: ["spiffe://shop/client/admin"], functions: ["*"], permissions: [administer]}
                   - {name: look, effect: allow, principals: ["spiffe://shop/client/viewer"], permissions: [read-state]}
                 """)) {
             Sharing sharing = Sharing.of(cluster.node("a", "blobs: {folder: '" + folder + "'}"));
@@ -52,6 +54,12 @@ class ValueListingTest {
             assertTrue(put.err().contains("3 of 3 bytes"), put::toString);
             assertEquals(
                     3, sharing.get(new Shared<MemorySegment>(put.out().strip())).byteSize());
+            assertEquals(1, cluster.as("web", "value", "rm", put.out().strip()).code());
+            cluster.issueClient("admin");
+            assertEquals(
+                    "removed",
+                    cluster.as("admin", "value", "rm", put.out().strip()).out().strip());
+            assertEquals(List.of(), sharing.list().copies());
             Said missing = cluster.as("web", "value", "put", "gone");
             assertEquals(1, missing.code());
             assertTrue(missing.err().contains("HYP-SHARE-002 gone cannot be shared"), missing::toString);

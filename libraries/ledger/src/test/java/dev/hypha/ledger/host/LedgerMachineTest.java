@@ -1,5 +1,7 @@
 package dev.hypha.ledger.host;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +23,7 @@ import dev.hypha.ledger.internal.proof.Hashes;
 import dev.hypha.ledger.internal.state.Action;
 import dev.hypha.ledger.internal.state.LedgerMachine;
 import dev.hypha.ledger.internal.state.LogEntry;
+import dev.hypha.ledger.internal.state.StateFormat;
 import dev.hypha.ledger.spi.Cells;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -221,7 +224,7 @@ class LedgerMachineTest {
     @Test
     void stateDependsNeitherOnReloadsNorOnClocks() throws IOException {
         for (long seed = 0; seed < 2; seed++) {
-            List<String> log = randomLog(seed, 1000);
+            List<String> log = seed == 0 ? randomLog(seed, 1000) : upgradedLog(seed, 1000);
             assertTrue(run(founding, log, false).agreesWith(run(founding, log, true)), "seed " + seed);
         }
     }
@@ -239,5 +242,51 @@ class LedgerMachineTest {
         assertEquals(
                 receipt.value(),
                 RosterChain.read(FIXTURES.resolve("rosters.json")).verify(real).toJson());
+    }
+
+    /// The members announce format 2 one by one during the first third.
+    private static List<String> upgradedLog(long seed, int length) throws IOException {
+        List<String> log = randomLog(seed, length);
+        for (int i = 0; i < NAMES.size(); i++) {
+            log.set(i * length / 10, line(NAMES.get(i), StateFormat.ANNOUNCEMENT));
+        }
+        for (int i = 3; i < length; i += 10) {
+            log.set(i, line(NAMES.get(i % 3), new Action.Pay("p" + i % 7, "", "d", 1)));
+        }
+        log.addAll(
+                0,
+                List.of(
+                        line("a", new Action.Propose(new Motion.Issue("a", 1000))),
+                        line("b", new Action.Vote(1, true)),
+                        line("c", new Action.Vote(1, true))));
+        return log;
+    }
+
+    private static String line(String author, Action action) {
+        return author + " " + Base64.getEncoder().encodeToString(Steps.command(action));
+    }
+
+    @Test
+    void aPaymentChangesNothingUntilTheLastMemberKnowsPayments() {
+        machine.endRound(cells);
+        byte[] payment = Steps.command(new Action.Pay("p", "", "b", 1));
+        for (String each : NAMES) {
+            byte[] root = cells.branchOf("format").root();
+            assertHas(apply("a", payment).toString(), "HYP-LEDGER-010");
+            assertArrayEquals(root, cells.branchOf("format").root());
+            apply(each, Steps.command(StateFormat.ANNOUNCEMENT));
+        }
+        assertHas(apply("a", payment).toString(), "HYP-LEDGER-007");
+    }
+
+    @Test
+    void aLogOfTheSecondFormatMeansWhatItDid() throws IOException {
+        Path fixtures = FIXTURES.resolveSibling("format-2");
+        assertEquals(
+                Files.readString(fixtures.resolve("root.txt")).strip(),
+                HexFormat.of()
+                        .formatHex(run(founding, Files.readAllLines(fixtures.resolve("log.txt")), true)
+                                .branchOf("format")
+                                .root()));
     }
 }
