@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.rocksdb.RocksCheckpointStore;
 import dev.hypha.ledger.host.MemberFolder;
+import dev.hypha.testkit.internal.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,6 +69,9 @@ class ForeignFilesTest {
     void noPartDeletesOrOverwritesWhatItHasNotMade() throws Exception {
         Set<String> planted = plant();
         writeJobs();
+        Files.copy(
+                Checkout.file("samples/src/main/resources/dev/hypha/samples/wasm/words-wat.wasm"),
+                folder.resolve("notes.wasm"));
         try (UnitNode node = UnitNode.start(folder, """
     units.folder=units
     blobs.folder=blobs
@@ -85,7 +89,7 @@ class ForeignFilesTest {
     trap 'kill $!; wait' EXIT
     hypha value rm "$(hypha value put sales.csv)"
     hypha sql 'select count(*) from sales'
-    deploy notes:1 ledger
+    deploy notes:1 notes.wasm
     hypha unit remove notes --deploy-key deploy.key
     hypha job submit graph.yaml
     hypha job submit stream.yaml

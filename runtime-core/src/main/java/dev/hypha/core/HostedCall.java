@@ -9,6 +9,7 @@ import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireReader;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt of a call that a library has stored. It runs on this node, and its first failure is its outcome.
@@ -77,8 +78,9 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     @Override
     public boolean hasSpawned() {
         return target() instanceof LocalExecution here
-                && here.familyOrNull() instanceof Family members
-                && !members.children().isEmpty();
+                && Optional.ofNullable(here.familyOrNull())
+                        .filter(members -> !members.children().isEmpty())
+                        .isPresent();
     }
 
     @Override

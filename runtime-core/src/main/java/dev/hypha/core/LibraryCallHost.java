@@ -110,8 +110,8 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public boolean whenCallEnds(Runnable action) {
-        return Execution.currentOrNull() instanceof Execution running
-                && running.family().atEnd(action);
+        @Nullable Execution running = Execution.currentOrNull();
+        return running != null && running.family().atEnd(action);
     }
 
     @Override

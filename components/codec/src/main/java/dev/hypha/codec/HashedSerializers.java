@@ -15,7 +15,6 @@ import org.apache.fory.serializer.collection.CollectionSerializer;
 import org.apache.fory.serializer.collection.MapSerializer;
 
 /// Reads the sets and maps whose order can differ between processes. Fory's own serializers do the work, unless a
-/// [StoredRead] wants the written order.
 @SuppressWarnings({"unchecked", "rawtypes"}) // Fory's methods take raw types
 final class HashedSerializers {
     private HashedSerializers() {}
@@ -33,13 +32,13 @@ final class HashedSerializers {
     private static final class Sets extends CollectionSerializer<Set<?>> {
         private final CollectionSerializer<Set<?>> usual;
         private final Decoder decoder;
-        private final boolean immutable;
+        private final boolean isUnmodifiable;
 
         Sets(ClassResolver types, Class type, Decoder decoder) {
             super(types, type, true);
             this.usual = (CollectionSerializer) types.getSerializer(type);
             this.decoder = decoder;
-            this.immutable = type != HashSet.class;
+            this.isUnmodifiable = type != HashSet.class;
         }
 
         @Override
@@ -47,12 +46,12 @@ final class HashedSerializers {
             Collection empty = usual.newCollection(context, elementReadAlwaysAdvances);
             int size = usual.getAndClearNumElements();
             setNumElements(size);
-            return decoder.keepsOrder(immutable, size) ? new LinkedHashSet<>() : empty;
+            return decoder.keepsOrder(isUnmodifiable, size) ? new LinkedHashSet<>() : empty;
         }
 
         @Override
         public Set<?> onCollectionRead(Collection read) {
-            return immutable && read instanceof LinkedHashSet<?> linked
+            return isUnmodifiable && read instanceof LinkedHashSet<?> linked
                     ? Collections.unmodifiableSet(linked)
                     : usual.onCollectionRead(read);
         }
@@ -61,13 +60,13 @@ final class HashedSerializers {
     private static final class Maps extends MapSerializer<Map<?, ?>> {
         private final MapSerializer<Map<?, ?>> usual;
         private final Decoder decoder;
-        private final boolean immutable;
+        private final boolean isUnmodifiable;
 
         Maps(ClassResolver types, Class type, Decoder decoder) {
             super(types, type, true);
             this.usual = (MapSerializer) types.getSerializer(type);
             this.decoder = decoder;
-            this.immutable = type != HashMap.class;
+            this.isUnmodifiable = type != HashMap.class;
         }
 
         @Override
@@ -75,12 +74,12 @@ final class HashedSerializers {
             Map empty = usual.newMap(context, entryReadAlwaysAdvances);
             int size = usual.getAndClearNumElements();
             setNumElements(size);
-            return decoder.keepsOrder(immutable, size) ? new LinkedHashMap<>() : empty;
+            return decoder.keepsOrder(isUnmodifiable, size) ? new LinkedHashMap<>() : empty;
         }
 
         @Override
         public Map<?, ?> onMapRead(Map read) {
-            return immutable && read instanceof LinkedHashMap<?, ?> linked
+            return isUnmodifiable && read instanceof LinkedHashMap<?, ?> linked
                     ? Collections.unmodifiableMap(linked)
                     : usual.onMapRead(read);
         }

@@ -72,7 +72,7 @@ class GuideTest {
             throws InterruptedException {
         durable.compensate("refund", refund.retrying(RetryPolicy.during(ofDays(3))));
         durable.step("charge", charge).join();
-        durable.await("packed", Boolean.class, ofDays(14)).orElseThrow();
+        var _ = durable.await("packed", Boolean.class, ofDays(14)).orElseThrow();
         durable.refuseCancel();
         durable.step("ship", ship).join();
     }

@@ -75,7 +75,7 @@ class LastChoiceTest {
             return Map.of("algorithm", algorithm, "members", "node-1");
         }
         return node.equals(TestCluster.CLIENT)
-                ? Map.of("algorithm", "none", "members", "")
+                ? Map.of("algorithm", "none")
                 : Map.of(
                         "algorithm",
                         algorithm,

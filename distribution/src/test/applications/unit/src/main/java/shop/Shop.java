@@ -1,7 +1,8 @@
 package shop;
 
-import dev.hypha.DistributedFunction;
+import dev.hypha.Shared;
 import dev.hypha.TaskContext;
+import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
 import org.apache.logging.log4j.LogManager;

@@ -161,12 +161,12 @@ public final class BlobService implements NodeService {
         String name = value.contains(":") ? ValueKey.parse(value).name() : value;
         boolean found = false;
         for (var each : workers.askAll(BlobFunctionsCalls.remove(name)).entrySet()) {
-            switch (each.getValue()) {
-                case Outcome.Success(var had) -> found |= had;
+            found |= switch (each.getValue()) {
+                case Outcome.Success(var had) -> had;
                 case Outcome.Failed(var _, var failure) ->
                     throw new SharedValueException("HYP-SHARE-002 node " + each.getKey() + " may still have the value "
                             + name + ": " + failure.message());
-            }
+            };
         }
         return leases.endNamed(name) || found;
     }

@@ -21,6 +21,8 @@ public record ParentWaits(Parent parent, Run run) {
         parent.done();
     }
 
+    /// Waits for a signal.
+    ///
     /// @param topic the messages of which the next becomes the signal's value
     public <T> Optional<T> await(String name, Optional<String> topic, Class<T> type, Duration timeout)
             throws InterruptedException {
