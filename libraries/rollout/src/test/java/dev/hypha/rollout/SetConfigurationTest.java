@@ -199,4 +199,26 @@ class SetConfigurationTest extends LocalDriver {
                 .getFirst();
         return List.of(change.before(), change.after());
     }
+
+    @Test
+    void dryRunWarnsOfAnEmptyValue() throws Exception {
+        write("a.properties", "host=a");
+        assertHas(
+                rollouts.check(plan("a.properties", "set: {host: '${h}'}", "h: ", "a"))
+                        .warnings()
+                        .toString(),
+                "gets an empty value");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs the links, permissions or sockets of Unix")
+    void linkToANewFileSurvivesChangeAndRollback() throws Exception {
+        Path link = Files.createSymbolicLink(folder.resolve("a.properties"), Path.of("new"));
+        Rollout rollout = rollouts.submit(plan("a.properties", "set: {a: 2}", "", "a"));
+        assertEnds(RolloutState.COMPLETED, rollout);
+        assertEquals("a=2\n", Files.readString(folder.resolve("new")));
+        rollout.rollBack();
+        assertEnds(RolloutState.ROLLED_BACK, rollout);
+        assertEquals(List.of(true, false), List.of(Files.isSymbolicLink(link), Files.exists(link)));
+    }
 }

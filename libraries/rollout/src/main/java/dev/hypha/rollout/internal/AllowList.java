@@ -15,10 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The addresses, functions and nodes that plans may use. Steps act with the rights of the driver's process, so
-/// whoever can submit a plan could otherwise write any of its files.
 ///
 /// A pattern allows what it matches and everything below it. `*` stands for any text without a slash, and alone for
-/// everything.
 public final class AllowList {
     private static final int ADDRESS_LENGTH_MAX = 500;
     private static final String FILE = "file:";
@@ -82,8 +80,14 @@ public final class AllowList {
         if (Files.exists(file)) {
             return file.toRealPath();
         }
+        if (file.endsWith("..")) {
+            throw new IOException(file + " leads through a folder that does not exist");
+        }
+        if (Files.isSymbolicLink(file) && Files.notExists(file)) { // a loop of links neither exists nor is missing
+            return followLinks(file.resolveSibling(Files.readSymbolicLink(file)));
+        }
         Path parent = file.getParent();
-        return parent == null ? file : followLinks(parent).resolve(parent.relativize(file));
+        return parent == null ? file : followLinks(parent).resolve(Objects.requireNonNull(file.getFileName()));
     }
 
     /// Reads an address in its normal form, and checks it.

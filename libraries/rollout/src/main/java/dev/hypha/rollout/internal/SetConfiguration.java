@@ -23,12 +23,11 @@ import java.util.function.Consumer;
 /// The step `set-configuration`: replaces a document, or sets and removes keys in it.
 ///
 /// The snapshot is the whole document. A note of the task has the digest of what the target had after its last write,
-/// and during a write also of what was there before. Any other content is a conflict, and so is a write that would
-/// undo a change of a newer plan.
 record SetConfiguration(URI target, ConfigurationStore store, DocumentEdit edit) implements Step {
     static final String TYPE = "set-configuration";
 
     private static final String ABSENT = "absent";
+    private static final Set<String> EMPTY = Set.of("", "\"\"");
     private static final int SERVICE_KEYS_MAX = 8;
 
     /// A document as a service has stored it.
@@ -248,6 +247,12 @@ record SetConfiguration(URI target, ConfigurationStore store, DocumentEdit edit)
             Map<String, String> after = Document.of(next).values(edit.formatOf(current));
             Set<String> keys = new TreeSet<>(before.keySet());
             keys.addAll(after.keySet());
+            after.forEach((key, value) -> {
+                if (EMPTY.contains(value) && !value.equals(before.get(key))) {
+                    warnings.accept(
+                            "'" + key + "' in " + target + " gets an empty value; check that its setting has one");
+                }
+            });
             if (edit.formatOf(current) != Document.Format.PROPERTIES) {
                 keys.stream()
                         .filter(key -> !before.containsKey(key) && key.matches(".*\\[\\d+].*"))
