@@ -63,7 +63,6 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// Each node sends calls over connections that it opens itself, to the nodes of its list. If it cannot reach a node,
-/// it tries again, with increasing pauses. All methods may be called from any thread.
 public final class ClusterRuntime implements DistributedRuntime, NodeServices.Owner {
     /// The most time for sending the outcome of the call that drained the node.
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(5);
@@ -291,7 +290,8 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
 
     /// Declares another node dead, and returns whether it was present.
     boolean declareGone(NodeId other) {
-        return control.declareGone(other);
+        boolean wasCountedOn = services().declareGone(other);
+        return control.declareGone(other) || wasCountedOn;
     }
 
     // ---- the end

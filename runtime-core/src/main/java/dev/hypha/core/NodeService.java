@@ -5,7 +5,6 @@ import dev.hypha.NodeId;
 import dev.hypha.transport.PeerInfo;
 
 /// A part of a node that another of Hypha's artifacts provides, such as coordination. It starts with the node if
-/// the configuration has a section of its name, and otherwise on first use. Not for applications.
 public interface NodeService {
 
     /// Reports that the runtime has started. Only called for a service that is configured.
@@ -24,6 +23,14 @@ public interface NodeService {
     ///
     /// @param peer the node
     default void connectionsChanged(NodeId peer) {}
+
+    /// Called when an operator declares a node gone.
+    ///
+    /// @param other that node
+    /// @return whether the service has counted on it
+    default boolean declareGone(NodeId other) {
+        return false;
+    }
 
     /// Hands over its work. Called after the node has drained, while its connections are still open.
     void leave();

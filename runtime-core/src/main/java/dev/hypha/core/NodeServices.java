@@ -170,6 +170,14 @@ public final class NodeServices {
         started.reversed().forEach(NodeService::stop);
     }
 
+    /// Tells the services that an operator has declared a node gone.
+    ///
+    /// @param other that node
+    /// @return whether one has counted on it
+    public boolean declareGone(NodeId other) {
+        return started.stream().map(each -> each.declareGone(other)).toList().contains(true);
+    }
+
     // ---- for services
 
     /// The runtime of the node.

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the 22 queries of TPC-H at scale 1 over the same Parquet files: in bare DuckDB, on one node that has all files,
-/// and from a client over three nodes with a third each. It fails if a result differs.
 public final class SqlSpeed {
     private static final int NODES = 3;
     private static final int ROUNDS = Size.of(3, 1);
@@ -45,10 +44,16 @@ public final class SqlSpeed {
 
     /// Runs the benchmark.
     ///
-    /// @param arguments the numbers of some queries, or none for all
+    /// @param arguments the numbers of some queries, `text` for text files, or none for all
     public static void main(String[] arguments) throws Exception {
         List<BenchJvm> workers = new ArrayList<>();
         try (TempFolder folder = TempFolder.create()) {
+            if (arguments.length == 0 || arguments[0].equals("text")) {
+                TextSpeed.run(folder.path());
+                if (arguments.length > 0) {
+                    return;
+                }
+            }
             Tpch.write(folder.path(), Size.isTiny() ? 0.003 : 1, NODES);
             try {
                 List<String> peers = new ArrayList<>();

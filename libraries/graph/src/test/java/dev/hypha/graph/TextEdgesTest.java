@@ -343,4 +343,10 @@ class TextEdgesTest {
         Files.writeString(folder.resolve("g.v"), "1 Ann\n2\n");
         assertThrows(GraphException.class, () -> source.scanVertices(read::add));
     }
+
+    @Test
+    void aCommentThatMayBeARowIsNamed() throws IOException {
+        assertEquals(1, read("order,source,target\n16,1,2\n#17,2,3\n").size());
+        assertWarned(Schema.PLAIN, "line 3", "left out as comments");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.sql;
 
+import dev.hypha.sql.internal.TextOptions;
 import dev.hypha.text.TextFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 ///     begin with `.` or `_` are left out
 /// @param columns the types of columns of text files, by name. Other types are guessed. A file without a header gets
 ///     these names, in their order
-/// @param options how text files are read: the options of `dev.hypha.text.TextFormat`
+/// @param options how text files are read: the options of `dev.hypha.text.TextFormat`, and those of `docs/sql.md`
 public record FileTable(String name, String path, List<Column> columns, Map<String, String> options) {
     private static final Pattern NAME = Pattern.compile("\\p{L}[\\p{L}0-9_]{0,62}");
     private static final String TYPES =
@@ -28,7 +29,8 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
                     + "|DECIMAL\\(([1-9]|[12][0-9]|3[0-8]),[0-9]{1,2}\\)");
     private static final Pattern DECLARED =
             Pattern.compile("\\s*\"?([^,]+?)\"?\\s+(\\w+(?:\\s*\\([\\d\\s,]*\\))?)\\s*(?:,|$)");
-    private static final Pattern OPTION = Pattern.compile("[\\s,;]*([\\w-]+)\\s*[=:]\\s*([^\\s,;]+|\\S)[\\s,;]*");
+    private static final Pattern OPTION =
+            Pattern.compile("[\\s,;]*([\\w-]+)\\s*[=:]\\s*('[^']+'|\"[^\"]+\"|[^\\s,;]+|\\S)[\\s,;]*");
 
     /// Checks all parts.
     ///
@@ -44,7 +46,7 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
         name = name.toLowerCase(Locale.ROOT);
         columns = columns.stream().map(FileTable::checked).toList();
         options = Map.copyOf(options);
-        TextFormat unusedFormat = formatOf(options);
+        var _ = TextOptions.of(options);
     }
 
     /// Returns a table whose format and types are determined from its files.
@@ -74,13 +76,14 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
                 OPTION,
                 given,
                 "options look like 'separator=semicolon encoding=windows-1252'",
-                (option, value) -> all.put(option.toLowerCase(Locale.ROOT), value));
+                (option, value) ->
+                        all.put(option.toLowerCase(Locale.ROOT), value.replaceFirst("^(['\"])(.+)\\1$", "$2")));
         return new FileTable(name, path, columns, all);
     }
 
     /// The options as a format.
     public TextFormat format() {
-        return formatOf(options);
+        return TextOptions.of(options).format();
     }
 
     private static void parse(Pattern pair, String text, String rule, BiConsumer<String, String> receiver) {
@@ -107,17 +110,5 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
                     case "TIMESTAMPTZ" -> "TIMESTAMP WITH TIME ZONE";
                     default -> type;
                 });
-    }
-
-    private static TextFormat formatOf(Map<String, String> options) {
-        TextFormat format = TextFormat.OPEN;
-        for (Map.Entry<String, String> each : options.entrySet()) {
-            try {
-                format = format.with(each.getKey(), each.getValue());
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("the option '" + each.getKey() + "' " + e.getMessage(), e);
-            }
-        }
-        return format;
     }
 }

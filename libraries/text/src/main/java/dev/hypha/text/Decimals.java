@@ -1,10 +1,10 @@
 package dev.hypha.text;
 
+import dev.hypha.text.internal.WrittenNumber;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Reads numbers with decimals after a point or a comma. An option, or the numbers themselves, determine which sign
-/// groups thousands and which one starts the decimals. If neither does, the number is refused. Not thread safe.
 final class Decimals {
     private static final double[] POWERS = {
         1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
@@ -68,6 +68,10 @@ final class Decimals {
     /// with semicolons, a point that may separate thousands is refused.
     String withPoint(String text) {
         String number = Texts.trimmed(text);
+        Optional<String> plain = withoutGroups(number, UNKNOWN_LINE);
+        if (plain.isPresent()) {
+            return plain.get();
+        }
         if (chosen.isEmpty() && isCommaLikely && number.contains(".") && Numbers.isGrouped(number)) {
             throw ambiguous(number, "");
         }
@@ -89,6 +93,35 @@ final class Decimals {
         }
     }
 
+    /// Reads a number with separators of thousands, if the option or its own decimals show which these are.
+    private Optional<String> withoutGroups(String number, long line) {
+        char sign = chosen.orElse(number.lastIndexOf(',') > number.lastIndexOf('.') ? ',' : '.');
+        if (number.indexOf(sign == ',' ? '.' : ',') < 0) {
+            return Optional.empty();
+        }
+        Optional<String> plain = WrittenNumber.read(number, sign);
+        if (plain.isPresent() && chosen.isEmpty()) {
+            if (sign == ',' ? groupLine > 0 : commaLine > 0) {
+                throw ambiguous(
+                        number, ", and " + name(Math.max(groupLine, commaLine)) + " has the other decimal sign");
+            }
+            commaLine = sign == ',' && commaLine == 0 ? line : commaLine;
+            groupLine = sign == '.' && groupLine == 0 ? line : groupLine;
+        }
+        return plain;
+    }
+
+    /// As [#withPoint], but refuses `45,000` below whole numbers without decimals.
+    String wholeWithPoint(String text, boolean hasPlain) {
+        if (chosen.isEmpty()) {
+            checkWhole(text, hasPlain);
+            if (hasPlain && Numbers.isGrouped(Texts.trimmed(text))) {
+                throw ambiguous(text, "");
+            }
+        }
+        return withPoint(text);
+    }
+
     private static String name(long line) {
         return line == UNKNOWN_LINE ? "a row above" : "line " + line;
     }
@@ -98,6 +131,10 @@ final class Decimals {
     /// @throws NumberFormatException with the reason as a text that follows "column 2"
     double of(String text, long line) {
         String number = Texts.trimmed(text);
+        Optional<String> plain = withoutGroups(number, line);
+        if (plain.isPresent()) {
+            return Double.parseDouble(plain.get());
+        }
         boolean hasComma = number.indexOf(',') >= 0;
         boolean hasPoint = number.indexOf('.') >= 0;
         boolean isGrouped = Numbers.isGrouped(number);
@@ -134,6 +171,6 @@ final class Decimals {
 
     private static NumberFormatException ambiguous(String text, String why) {
         return new NumberFormatException("may be a fraction or have separators of thousands, was '" + Texts.shown(text)
-                + "'" + why + "; set the option 'decimal' to comma or point");
+                + "'" + why + "; " + WrittenNumber.choice(Texts.trimmed(text)));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The layout of a text file, as determined from its first rows.
 ///
@@ -33,7 +34,12 @@ record Layout(int titles, List<String> header) {
         SeparatorTrial tabs = SeparatorTrial.of(rows, Separator.TAB, rowsMax);
         SeparatorTrial commas = SeparatorTrial.of(rows, Separator.COMMA, rowsMax);
         SeparatorTrial blanks = SeparatorTrial.of(rows, Separator.BLANKS, rowsMax);
-        if (tabs.divides()) {
+        SeparatorTrial semicolons = SeparatorTrial.of(rows, Separator.SEMICOLON, rowsMax);
+        SeparatorTrial bars = SeparatorTrial.of(rows, Separator.BAR, rowsMax);
+        boolean areTabsText = !tabs.dividesFirstRow()
+                && (!tabs.fits() || tabs.dividesOneRow())
+                && Stream.of(commas, semicolons, bars).anyMatch(each -> each.fits() && each.dividesFirstRow());
+        if (tabs.divides() && !areTabsText) {
             if (commas.fits() && commas.isBesideBlanks() && commas.isOfNumbers()) {
                 return Optional.of(Separator.COMMA);
             }
@@ -41,7 +47,7 @@ record Layout(int titles, List<String> header) {
             return Optional.of(isAligned && blanks.fits() ? Separator.BLANKS : Separator.TAB);
         }
         for (Separator each : List.of(Separator.BAR, Separator.SEMICOLON)) {
-            SeparatorTrial tally = SeparatorTrial.of(rows, each, rowsMax);
+            SeparatorTrial tally = each.equals(Separator.BAR) ? bars : semicolons;
             if (tally.divides()) {
                 boolean isClear = !commas.divides() || commas.isBetweenDigits() || tally.fits() != commas.fits();
                 return !isClear
@@ -67,16 +73,48 @@ record Layout(int titles, List<String> header) {
         rows.lookAhead(ROWS_MAX, () -> top.add(Row.of(rows)));
         int width = top.stream().mapToInt(Row::filled).max().orElse(0);
         int titles = 0;
-        while (titles < top.size()
-                && width > 1
-                && top.get(titles).filled() == 1
-                && !top.get(titles).hasNumbers()) {
+        while (titles < top.size() && width > 1 && isTitle(top.subList(titles, top.size()))) {
             titles++;
         }
         boolean hasNumbersBelow = top.stream().skip(titles + 1L).anyMatch(Row::hasNumbers);
         boolean isHeader = titles < top.size()
                 && chosen.orElse(hasNumbersBelow && !top.get(titles).hasNumbers());
         return isHeader ? new Layout(titles, top.get(titles).names()) : new Layout(0, List.of());
+    }
+
+    /// @param rows a row, and those below it
+    private static boolean isTitle(List<Row> rows) {
+        Row row = rows.getFirst();
+        String first = row.names().getFirst();
+        Optional<Row> next = rows.stream()
+                .skip(1)
+                .filter(each -> !each.names().getFirst().startsWith("#"))
+                .findFirst();
+        boolean isAboveHeader = next.filter(each -> !each.hasNumbers()).isPresent()
+                && rows.getLast().hasNumbers()
+                && rows.stream()
+                                .skip(1)
+                                .filter(each -> !each.hasNumbers()
+                                        && each.filled() > 1
+                                        && !each.names().getFirst().startsWith("#"))
+                                .distinct()
+                                .count()
+                        == 1;
+        if (first.startsWith("#")
+                && next.filter(each -> !each.hasNumbers()
+                                && ((isAboveHeader
+                                                && first.startsWith("# ")
+                                                && each.filled() == each.names().size())
+                                        || each.filled() > row.names().size()))
+                        .isPresent()) {
+            return true;
+        }
+        // pandas leaves the name of its index empty.
+        boolean namesOneColumn = first.isEmpty()
+                && row.names().size() == 2
+                && rows.getLast().names().size() == 2
+                && !isAboveHeader;
+        return row.filled() == 1 && !row.hasNumbers() && !namesOneColumn;
     }
 
     private record Row(int filled, boolean hasNumbers, List<String> names) {

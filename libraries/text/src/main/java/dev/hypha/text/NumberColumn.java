@@ -1,10 +1,8 @@
 package dev.hypha.text;
 
 /// The numbers of one column, from [RowFields#numberColumn]. Those above a number can show that its point separates
-/// thousands, as for [TextRows]. Not thread safe.
 ///
 /// Methods throw [NumberFormatException] for a text that is no number or is ambiguous; the message continues after a
-/// field's name.
 public final class NumberColumn {
     private final Decimals decimals;
     private boolean hasPlain;
@@ -25,8 +23,9 @@ public final class NumberColumn {
 
     /// As [#withPoint], for a column of whole numbers.
     public String wholeWithPoint(String field) {
-        decimals.checkWhole(withHyphen(field), hasPlain);
-        return withPoint(field);
+        return field.indexOf('.') < 0 && field.indexOf(',') < 0
+                ? withPoint(field)
+                : decimals.wholeWithPoint(withHyphen(field), hasPlain);
     }
 
     /// Whether a field is a number that [#withPoint] and [#wholeWithPoint] return as it is, without learning from it.

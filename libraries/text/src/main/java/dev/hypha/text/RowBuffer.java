@@ -35,6 +35,8 @@ final class RowBuffer {
     private final boolean numbers;
     private final byte[] kinds = new byte[256];
     private byte[] bytes = new byte[(1 << 16) + 1];
+    private Quotes quotes = Quotes.DOUBLED;
+    private boolean hasHeader;
     private int limit;
     private boolean ended;
     private int begin;
@@ -47,6 +49,7 @@ final class RowBuffer {
     private boolean[] quoted = new boolean[16];
     private long line;
     private long nextLine = 1;
+    private long numberedComment;
     private int linesWithin;
     private boolean filled;
     private boolean strayQuote;
@@ -244,6 +247,9 @@ final class RowBuffer {
         while (bytes[p] == ' ' || bytes[p] == '\t') {
             p++;
         }
+        if (bytes[p] == '#' && hasHeader && numberedComment == 0 && bytes[p + 1] >= '0' && bytes[p + 1] <= '9') {
+            numberedComment = nextLine;
+        }
         return bytes[p] == '%' || (bytes[p] == '#' && !beginsWithErrorCell(p));
     }
 
@@ -296,7 +302,7 @@ final class RowBuffer {
             while (kind == BLANK) {
                 kind = kindOf[text[++p] & 0xFF];
             }
-            if (text[p] == '"') {
+            if (text[p] == '"' && quotes != Quotes.NONE) {
                 p = splitQuoted(p);
                 if (p == MORE) {
                     return MORE;
@@ -350,7 +356,9 @@ final class RowBuffer {
                 add(open, limit, false);
                 return limit;
             }
-            if (bytes[p] == '"') {
+            if (bytes[p] == '\\' && quotes == Quotes.BACKSLASH && (bytes[p + 1] == '"' || bytes[p + 1] == '\\')) {
+                p++;
+            } else if (bytes[p] == '"') {
                 if (p + 1 == limit && !ended) {
                     return MORE;
                 }
@@ -435,5 +443,28 @@ final class RowBuffer {
     /// Whether this row is divided by blanks, and also contains other separators.
     boolean hasOtherSeparators() {
         return otherSeparators;
+    }
+
+    void quoteBy(Quotes chosen) {
+        quotes = chosen;
+    }
+
+    Quotes quotes() {
+        return quotes;
+    }
+
+    /// Says that the rows from here on are below a header.
+    void passHeader() {
+        hasHeader = true;
+    }
+
+    /// The first line below a header that began like `#17`; or 0.
+    long numberedComment() {
+        return numberedComment;
+    }
+
+    /// Whether the text ends within the first line of this row.
+    boolean isCutOff() {
+        return ended && at == limit && linesWithin == 0 && limit > 0 && kinds[bytes[limit - 1] & 0xFF] != END;
     }
 }

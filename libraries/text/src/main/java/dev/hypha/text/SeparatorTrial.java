@@ -9,6 +9,7 @@ final class SeparatorTrial {
     private final List<Boolean> used = new ArrayList<>();
     private int rows;
     private int width;
+    private int divided;
     private boolean isRegular = true;
     private boolean isBetweenDigits = true;
     private boolean isBesideBlanks = true;
@@ -27,9 +28,11 @@ final class SeparatorTrial {
     }
 
     private void add(RowBuffer row) {
+
         isRegular &= !row.hasStrayQuote()
                 && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
         width = Math.max(width, row.size());
+        divided += row.size() > 1 ? 1 : 0;
         boolean ofNumbers = true;
         for (int field = 0; field < row.size(); field++) {
             boolean isEmpty = row.begin(field) == row.end(field);
@@ -90,5 +93,10 @@ final class SeparatorTrial {
     /// same as one.
     boolean hasEmptyColumn() {
         return used.subList(0, Math.max(used.size() - 1, 0)).contains(false);
+    }
+
+    /// Whether it occurs in only one row.
+    boolean dividesOneRow() {
+        return divided == 1;
     }
 }

@@ -2,12 +2,38 @@ package dev.hypha.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /// Opens a text file for a reader that finds its rows itself, such as one of JSON.
 public final class TextInput {
+    private static final int SAMPLE = 4_096;
+
+    /// Only JSON begins so. A header such as `[id],[name]` does not.
+    private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*(]\\s*$|\\{)|\\{\\s*[\"}])");
+
     private TextInput() {}
+
+    /// Whether a file begins like objects of JSON.
+    ///
+    /// @param file the file
+    /// @param format its encoding, if that is known
+    /// @return false for a pipe, which can be read only once
+    /// @throws IOException if it cannot be read
+    public static boolean isJson(Path file, TextFormat format) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = open(file, format)) {
+            return JSON.matcher(new String(in.readNBytes(SAMPLE), StandardCharsets.ISO_8859_1))
+                    .lookingAt();
+        } catch (CharacterCodingException e) {
+            return false; // its reader names the encoding
+        }
+    }
 
     /// Returns the text in UTF-8, unpacked and without a byte order mark.
     ///

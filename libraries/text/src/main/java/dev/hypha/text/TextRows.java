@@ -1,12 +1,16 @@
 package dev.hypha.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Reads the rows of a text file and their fields.
 ///
@@ -19,8 +23,6 @@ import java.util.function.Function;
 /// ```
 ///
 /// The file may be packed by gzip, bzip2, xz or zstd, whatever its name is; its lines end with LF, CR or both. Titles,
-/// the header, and lines that contain only separators are not returned as rows. Blanks and quotes around fields are
-/// removed. Fields are valid until the next row. Not thread safe.
 public final class TextRows implements AutoCloseable {
     private final Path file;
     private final InputStream in;
@@ -29,15 +31,18 @@ public final class TextRows implements AutoCloseable {
     private final Separator separator;
     private final Decimals decimals;
     private final List<String> header;
+    private final byte[] lastName;
+    private final int titles;
     private boolean reportsOthers;
     private long line;
     /// A bit for each column that has had a whole number of mere digits.
     private long plainColumns;
 
-    private TextRows(Path file, TextFormat format, InputStream in) throws IOException {
+    private TextRows(Path file, TextFormat format, Quotes quotes, InputStream in) throws IOException {
         this.file = file;
         this.in = in;
         this.row = new RowBuffer(in, format.numbers());
+        row.quoteBy(quotes);
         this.opening = row.opening();
         for (int lines = 0; lines < format.skip() && row.skipLine(); lines++) {
             // skips as many lines as the format says
@@ -53,8 +58,13 @@ public final class TextRows implements AutoCloseable {
         this.decimals = new Decimals(format.decimal(), separator);
         Layout layout = Layout.of(row, format.header());
         this.header = layout.header();
+        this.titles = layout.titles();
+        this.lastName = (header.isEmpty() ? "" : header.getLast()).getBytes(UTF_8);
         for (int each = 0; each < layout.titles() + (header.isEmpty() ? 0 : 1); each++) {
             row.next();
+        }
+        if (!header.isEmpty()) {
+            row.passHeader();
         }
     }
 
@@ -66,9 +76,20 @@ public final class TextRows implements AutoCloseable {
     /// @throws IOException if it cannot be read
     /// @throws TextException if it is not a text, or ambiguous
     public static TextRows open(Path file, TextFormat format) throws IOException {
+        return open(file, format, Quotes.DOUBLED);
+    }
+
+    /// Opens a file like [#open(Path, TextFormat)], with other quotes.
+    ///
+    /// @param file the file
+    /// @param format the known parts of its format
+    /// @param quotes how it writes quotes
+    /// @return the rows, positioned before the first one
+    /// @throws IOException if it cannot be read
+    public static TextRows open(Path file, TextFormat format, Quotes quotes) throws IOException {
         InputStream in = TextInput.open(file, format);
         try {
-            return new TextRows(file, format, in);
+            return new TextRows(file, format, quotes, in);
         } catch (CharacterCodingException e) {
             in.close();
             throw undecodable(file, 0);
@@ -115,9 +136,11 @@ public final class TextRows implements AutoCloseable {
     /// @throws TextException if a quote is not closed, or text follows it, or the bytes are not valid characters
     public boolean next() throws IOException {
         try {
-            if (!row.next()) {
-                return false;
-            }
+            do {
+                if (!row.next()) {
+                    return false;
+                }
+            } while (repeatsHeader());
         } catch (CharacterCodingException e) {
             throw undecodable(file, row.linesPassed());
         }
@@ -132,8 +155,39 @@ public final class TextRows implements AutoCloseable {
         return true;
     }
 
+    /// Files that were joined repeat their header, perhaps with a byte order mark.
+    private boolean repeatsHeader() {
+        int last = header.size() - 1;
+        return last > 0
+                && row.size() == header.size()
+                && Arrays.equals(row.bytes(), row.begin(last), row.end(last), lastName, 0, lastName.length)
+                && IntStream.range(0, last)
+                        .allMatch(field ->
+                                Texts.trimmed(Texts.lenient(row, field)).equals(header.get(field)));
+    }
+
+    /// The number of rows above the header, which were passed over.
+    ///
+    /// @return 0 if there is no header
+    public int titles() {
+        return titles;
+    }
+
+    /// Whether the row is the last line, and has no line end. Its writer may not have finished it.
+    ///
+    /// @return also valid after [#next] has refused the row
+    public boolean lacksLineEnd() {
+        return row.isCutOff();
+    }
+
+    /// The first comment so far that may be a row: one below a header that begins like `#17`.
+    ///
+    /// @return its line, or 0
+    public long numberedComment() {
+        return row.numberedComment();
+    }
+
     /// Reads many rows at once that have two whole numbers of mere digits and nothing else, as most files of edges do.
-    /// It may stop before any row, which [#next] then reads. Afterwards there is no current row.
     ///
     /// @param into receives the two numbers of each row
     /// @return how many numbers it has received; 0 does not mean that the file has ended

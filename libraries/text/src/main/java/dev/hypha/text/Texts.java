@@ -4,10 +4,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /// Converts the bytes of a row to texts.
 final class Texts {
     private static final Charset WESTERN = Charset.forName("windows-1252");
+    private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])|\"(\")");
     private static final int SHOWN_MAX = 80;
 
     private Texts() {}
@@ -25,6 +27,9 @@ final class Texts {
     }
 
     private static String unquoted(RowBuffer row, int field, String text) {
+        if (row.isQuoted(field) && row.quotes() == Quotes.BACKSLASH) {
+            return ESCAPED.matcher(text).replaceAll("$1$2");
+        }
         return row.isQuoted(field) ? text.replace("\"\"", "\"") : text;
     }
 

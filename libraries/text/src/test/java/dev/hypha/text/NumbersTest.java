@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,7 +111,7 @@ class NumbersTest {
     @ValueSource(
             strings = {
                 "1\t2\t1,234\n",
-                "1;2;1.234,5\n",
+                "1;2;12.34,5\n",
                 "1;2;0,5\n1;2;1.234\n",
                 "1;2;1.234\n1;2;0,5\n",
                 "1;2;x\n",
@@ -130,5 +131,14 @@ class NumbersTest {
             String number = point == 0 ? "0." + text : text.substring(0, point) + "." + text.substring(point) + "5";
             assertEquals(Double.parseDouble(number), number("1 " + number + "\n", TextFormat.NUMBERS), number);
         }
+    }
+
+    @Test
+    void aWholeNumberThatMayHaveThousandsNamesBothReadings() {
+        NumberColumn column = new RowFields(Separator.SEMICOLON, Optional.empty()).numberColumn();
+        assertEquals("800", column.wholeWithPoint("800"));
+        assertTrue(assertThrows(NumberFormatException.class, () -> column.wholeWithPoint("45,000"))
+                .getMessage()
+                .endsWith("for 45 or 45000"));
     }
 }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
         name = "gone",
         description = {
             "Declares a node dead, without waiting for the failure detector.",
-            "Its calls end as lost, or run elsewhere if they are idempotent. If it still runs, it returns by itself."
+            "Its calls end as lost, or run elsewhere if they are idempotent. If it still runs, it returns by itself.",
+            "SQL then no longer misses the files of a worker that has left."
         },
         footer = {"", "With certificates, this command needs the permission administer.", "", OperatorCommand.EXIT_CODES
         })

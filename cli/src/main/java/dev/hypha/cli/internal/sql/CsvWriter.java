@@ -3,6 +3,7 @@ package dev.hypha.cli.internal.sql;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.SqlValues;
+import dev.hypha.text.internal.Formulas;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Prints a result as CSV. NULL is an empty field, and an empty text is `""`.
 final class CsvWriter implements ResultWriter {
-    private static final Pattern FORMULA = Pattern.compile("\\s*[-=+@]|[\\t\\r]");
 
     /// Texts that a reader would divide, strip, or take for NULL. Digits with a zero in front are quoted as a hint.
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$|^$|^0[0-9]");
@@ -41,7 +41,7 @@ final class CsvWriter implements ResultWriter {
             return value == null ? "" : SqlValues.text(value);
         }
         String text = SqlValues.text(value);
-        String safe = escapesFormulas && FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        String safe = escapesFormulas ? Formulas.escaped(text) : text;
         return NEEDS_QUOTES.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
     }
 

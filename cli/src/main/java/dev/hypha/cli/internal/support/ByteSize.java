@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /// Reads sizes as people type them.
 public final class ByteSize {
-    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,10}) ?(?:([kmg])i?)?b?");
+    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,18}) ?(?:([kmg])i?)?b?");
 
     private ByteSize() {}
 
@@ -19,6 +19,6 @@ public final class ByteSize {
             throw new IllegalArgumentException("'" + text + "' is not a size such as 65536, 512k or 64m");
         }
         int steps = size.group(2) == null ? 0 : "kmg".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1;
-        return Math.min(Long.parseLong(size.group(1)), Integer.MAX_VALUE) << (10 * steps);
+        return Math.min(Long.parseLong(size.group(1)), Long.MAX_VALUE >> (10 * steps)) << (10 * steps);
     }
 }

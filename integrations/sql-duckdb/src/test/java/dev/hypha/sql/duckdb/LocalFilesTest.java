@@ -32,6 +32,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Queries over files of this machine, without a cluster.
 @Tag("process")
@@ -105,7 +108,7 @@ class LocalFilesTest {
     void nullAnEmptyTextAndCodesStayWhatTheyAre() throws IOException, InterruptedException {
         SqlResult result = on(csv("a,b,c,d\n,\"\",0870,+49\nNULL,x,12,7\n")).query("from t");
         assertEquals(List.of(Arrays.asList(null, "", "0870", "+49"), List.of("NULL", "x", "12", "7")), result.rows());
-        assertHas(result.report().notes(), "guessed");
+
         assertEquals("New York; Rome", rows(on(csv("city name\nNew York\nRome\n")), "select \"city name\" from t"));
     }
 
@@ -137,7 +140,7 @@ class LocalFilesTest {
                 "column amount compares as text",
                 "line 3 has '(3.25)'",
                 "line 2 has '31.01.2026'");
-        assertEquals(4, notes.size(), notes::toString);
+        assertEquals(3, notes.size(), notes::toString);
     }
 
     @Test
@@ -331,5 +334,59 @@ class LocalFilesTest {
                     .replaceAll("\\D", ""));
         }
         return bytes;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '§', quoteCharacter = '`', textBlock = """
+ a,b↵NA,1↵2.5,\\N↵ § § null=NA|\\N § sum(a + 1), sum(b) § 3.5 1 §
+ a,b↵NA,1↵2.5,2↵ § a double § § sum(a) § 2.5 §
+ a,b↵14/03/26 9:05,1↵ § a timestamp § time-pattern='dd/MM/yy H:mm' § year(a), hour(a) § 2026 9 §
+ a,b↵1,2↵3↵4,5,6↵"7"x,8↵9,1↵ § § broken=skip § sum(a) § 10 § 3 lines of
+ {"a":1}↵oops↵{"a":"x",↵{"a":2}↵ § § broken=skip § sum(a) § 3 § 2 lines of
+ {"a":1}↵{"a":2,"b § § § sum(a) § 1 § unfinished
+ a,b↵1,20↵2,3 § § unfinished=skip § sum(b) § 20 § unfinished
+ a,b↵"x\\"y",1↵ § § quotes=backslash § a § x"y §
+ a;b↵"x;1↵y;2↵ § § quotes=none § min(a) § "x §
+ {"e":"trade","E":5}↵ § § rename=E:time § e, time § trade 5 §
+ {"a":"cut \\ud83d"}↵ § § § length(a) § 5 §
+ ,city↵anna,Rome↵bob,Oslo↵ § § § count(city) § 2 §
+ a;b↵x;950↵y;12.000↵ § b bigint § § sum(b) § 12950 § read as 12000
+ a,kg↵"3,17",1.250↵ § § decimal=point § kg § 1.25 § compares as text
+ a,b↵1,9/30/2026 9:05↵ § § § a § 1 § column b compares as text
+ {"a":9}↵{"a":"25"}↵ § § § count(a) § 2 § column a compares as text
+ {"a":{"ms":9}}↵ § § § count(a.ms) § 1 § parts of a are JSON
+ {"a":{"ms":9}}↵{"a":{"ms":100}}↵ § § § max(a.ms::int) § 100 §
+ a,b↵2026-07-01 12:00:00,1↵ § § § hour(a at time zone 'Europe/Berlin') § 14 § taken as UTC
+ a,b↵2026-07-01 12:00:00,1↵ § a timestamp § § hour(a at time zone 'Europe/Berlin') § 10 §
+ """)
+    void optionsAndNotes(String content, String columns, String options, String items, String expected, String note)
+            throws Exception {
+        SqlResult result = on(csv(content.replace('↵', '\n'))
+                        .withColumns(Objects.toString(columns, ""))
+                        .withOptions(Objects.toString(options, "")))
+                .query("select " + items + " from t");
+        assertEquals(expected, rows(result));
+        assertHas(result.report().notes(), Objects.toString(note, "[]"));
+    }
+
+    @Test
+    void aShortYearIsNotTakenForADay() throws IOException {
+        assertFails(
+                Kind.FILE, on(csv("a,b\n14/03/26,1\n").withColumns("a date")), "from t", "line 2 of", "time-pattern");
+    }
+
+    @Test
+    void foldersGiveColumnsAndBackupsAreLeftOut() throws Exception {
+        for (int day = 1; day <= 2; day++) {
+            Path file =
+                    Files.createDirectory(folder.resolve("day=2026-03-0" + day)).resolve("a.csv");
+            Files.copy(
+                    Files.writeString(file, "a,b\n" + "1,2\n".repeat(day == 1 ? 1 : 100_000)),
+                    file.resolveSibling("a.csv~"));
+        }
+        SqlResult result = on(FileTable.of("t", folder).withOptions("path-columns=yes"))
+                .query("select day + 1, sum(a) from t group by 1 order by 1");
+        assertEquals("2026-03-02 1; 2026-03-03 100000", rows(result));
+        assertHas(result.report().notes(), "a.csv~", "left out");
     }
 }

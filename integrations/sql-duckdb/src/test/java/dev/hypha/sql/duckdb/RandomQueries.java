@@ -28,7 +28,7 @@ final class RandomQueries {
     String next() {
         String t = pick("a", "b");
         String u = pick("a", "b");
-        return switch (random.nextInt(16)) {
+        return switch (random.nextInt(20)) {
             case 0 -> "select " + aggregates("") + " from a" + where("");
             case 1, 2 -> grouped();
             case 3 ->
@@ -80,6 +80,16 @@ final class RandomQueries {
             case 14 ->
                 "select id from a where n > (select " + pick("avg(n)", "min(k)", "count(*) / 50") + " from " + u
                         + pick(where(""), " i where i.k = a.k") + ")";
+            case 15, 16 ->
+                "select " + pick("count(*)", "*", "id", "distinct k") + " from (" + passing(t) + ")"
+                        + pick("", " v", " v(id, n, k)") + where("");
+            case 17 ->
+                "with v as (" + passing(t) + "), w as (" + passing("v") + ") select l.id, " + pick("r.n", "r.*", "r")
+                        + " from v l " + pick("join", "left join", "full join") + " w r on l.id = r.n and "
+                        + condition("r.", 0) + where("l.");
+            case 18 ->
+                "select distinct " + value("") + ", " + pick("k", "1", "s as n") + " from " + t + where("")
+                        + pick("", " order by 1, 2 limit 3");
             default ->
                 "select "
                         + pick(
@@ -92,6 +102,19 @@ final class RandomQueries {
                                 "s.upper()")
                         + " from " + t + " t" + where("");
         };
+    }
+
+    private String passing(String table) {
+        return "select "
+                + pick(
+                        "*",
+                        "*",
+                        "id, k, n, s, d",
+                        "id, n as k, k as n, s, d",
+                        "*, n + 1 as m",
+                        "* replace (-n as n)",
+                        "*, count(*) over () as m")
+                + " from " + table + where("") + pick("", "", "", " order by id limit 20");
     }
 
     private String grouped() {

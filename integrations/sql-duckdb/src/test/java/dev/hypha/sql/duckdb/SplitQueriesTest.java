@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.sql.Column;
+import dev.hypha.sql.FileTable;
 import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException.Kind;
 import dev.hypha.sql.SqlReport;
@@ -25,6 +26,7 @@ import java.sql.Statement;
 import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBStruct;
@@ -50,7 +52,7 @@ class SplitQueriesTest {
     static void start() throws IOException, SQLException {
         nodes = Nodes.start(
                 folder,
-                List.of("a", "b", "lone", "mixed", "wide", "nowhere"),
+                List.of("a", "b", "lone", "mixed", "wide", "drift", "nowhere"),
                 ", same-on-all: {rates: '"
                         + Files.writeString(folder.resolve("rates.csv"), "currency,rate\nEUR,1\nUSD,2\n") + "'}",
                 (_, _) -> {});
@@ -157,6 +159,10 @@ class SplitQueriesTest {
 
     @Test
     void nodesSendGroupsFirstRowsAndFilteredRows() throws InterruptedException {
+        assertEquals(
+                List.of(0L, 0L, 1L),
+                rowsMoved("with v as (from a) select count(*) from (select id, n from v) where id = 5"));
+        assertEquals(List.of(2L, 2L, 2L), rowsMoved("select distinct id % 2 from a where n > 0 order by 1"));
         assertEquals(List.of(1L, 1L, 1L), rowsMoved("select count(*), avg(price), sum(big) from a where n > ?", 2));
         assertEquals(List.of(2L, 2L, 2L), rowsMoved("select id % 2 as id, sum(n) as n from a group by 1 order by n"));
         assertEquals(List.of(5L, 5L, 5L), rowsMoved("select s from a order by big desc limit ? offset 2", 3));
@@ -201,7 +207,7 @@ class SplitQueriesTest {
                     .query("select sum(n) from lone");
             assertEquals("11", rows(result));
             assertEquals(worker == 2, result.report().bytesMoved() == 0);
-            assertHas(result.report().notes(), "node " + nodes.worker(3) + " has no rows of lone", "guessed");
+            assertHas(result.report().notes(), "node " + nodes.worker(3) + " has no rows of lone");
         }
         assertFails(Kind.FILE, sql, "from nowhere", "nowhere does not exist");
     }
@@ -256,5 +262,50 @@ class SplitQueriesTest {
         assertFails(Kind.WRONG, sql, "select 1 from ratse", "did you mean rates?");
         assertFails(
                 Kind.WRONG, sql, "select pricee from a", "\"price\"", "line 1: select pricee from a\n               ^");
+    }
+
+    @Test
+    void driftingTypesGiveOneAnswerWhereverTheirFilesAre() throws Exception {
+        List<List<String>> families = List.of(
+                List.of("null", "9::smallint", "100", "9.5", "2.25::double", "3::ubigint"),
+                List.of("null", "[10, 20]", "[30::bigint]", "[1.5]"),
+                List.of("null", "{a: 100}", "{a: 9.5, b: 2}"),
+                List.of("date '2026-01-02'", "timestamp '2026-01-01 10:00:00'"),
+                List.of("1", "2.5::double", "'x'"));
+        List<String> texts = List.of("v,w\n1,1\n", "v;w\n2,5;1\n", "v,w\ntrue,1\n", "{\"v\": 7}\n", "v,w\n,1\n");
+        String query = "select typeof(v), v::varchar from %s order by 2";
+        try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
+                Statement bare = duck.createStatement()) {
+            for (int seed = 0; seed < Trial.size(10, 300); seed++) {
+                Random random = new Random(31L * seed);
+                List<String> family = families.get(seed % families.size());
+                boolean hasTexts = seed % 10 == 5 || seed % 10 == 9;
+                List<Path> files = new ArrayList<>();
+                for (int each = 0; each < 4; each++) {
+                    Path file = nodes.file(1 + random.nextInt(3), "drift/" + each);
+                    files.add(
+                            hasTexts && each > 0
+                                    ? Files.writeString(file, texts.get(random.nextInt(texts.size())))
+                                    : Queries.parquet(
+                                            file, "select " + family.get(random.nextInt(family.size())) + " as v"));
+                }
+                List<String> spread = linesOf(sql.strict().query(query.formatted("drift")));
+                Path together = Files.createDirectory(folder.resolve("together-" + seed));
+                for (Path each : files) {
+                    Files.move(each, together.resolve(each.getFileName()));
+                }
+                assertEquals(
+                        linesOf(sql.with(FileTable.of("t", together)).query(query.formatted("t"))),
+                        spread,
+                        "seed " + seed);
+                if (!hasTexts) {
+                    assertEquals(
+                            linesOf(bare.executeQuery(
+                                    query.formatted("read_parquet('" + together + "/*', union_by_name = true)"))),
+                            spread,
+                            "seed " + seed);
+                }
+            }
+        }
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /// @param number from 1
 /// @param name empty if the file has no header
 /// @param lines the line of each cell
-record Column(Path file, int number, String name, List<String> cells, List<Long> lines) {
+record Column(Path file, char separator, int number, String name, List<String> cells, List<Long> lines) {
     private static final int SHOWN_MAX = 60;
 
     /// Its name, or its number if it has none.
@@ -34,14 +34,15 @@ record Column(Path file, int number, String name, List<String> cells, List<Long>
                 + " " + problem);
     }
 
-    /// This column of dates with the times of day of another.
-    Column joinedWith(Column clocks) {
+    /// This column with the cells of another behind its own, such as dates with their times of day.
+    Column joinedWith(Column other) {
         return new Column(
                 file,
+                separator,
                 number,
                 name,
                 IntStream.range(0, cells.size())
-                        .mapToObj(i -> (cells.get(i) + " " + clocks.cells.get(i)).strip())
+                        .mapToObj(i -> (cells.get(i) + " " + other.cells.get(i)).strip())
                         .toList(),
                 lines);
     }

@@ -1,7 +1,9 @@
 package dev.hypha.alerts.replay;
 
 import dev.hypha.text.TextFormat;
+import dev.hypha.text.TextInput;
 import dev.hypha.text.TextRows;
+import dev.hypha.text.internal.WrittenTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,11 +17,16 @@ final class Columns {
 
     /// Rows of words above the data are headers, of which the last one counts: CloudWatch writes five.
     static List<Column> read(Path file, TextFormat format) throws IOException {
+        if (TextInput.isJson(file, format)) {
+            return JsonColumns.read(file, format);
+        }
         List<List<String>> columns = new ArrayList<>();
         List<Long> lines = new ArrayList<>();
         List<String> header;
+        char separator;
         try (TextRows rows = TextRows.open(file, format)) {
             header = rows.header();
+            separator = rows.separator().sign();
             while (rows.next()) {
                 List<String> cells = new ArrayList<>(rows.size());
                 for (int i = 0; i < rows.size(); i++) {
@@ -53,8 +60,8 @@ final class Columns {
         }
         List<String> names = header;
         return IntStream.range(0, columns.size())
-                .mapToObj(i ->
-                        new Column(file, i + 1, i < names.size() ? names.get(i).strip() : "", columns.get(i), lines))
+                .mapToObj(i -> new Column(
+                        file, separator, i + 1, i < names.size() ? names.get(i).strip() : "", columns.get(i), lines))
                 .toList();
     }
 

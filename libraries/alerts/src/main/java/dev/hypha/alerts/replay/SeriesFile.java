@@ -3,6 +3,7 @@ package dev.hypha.alerts.replay;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.text.TextException;
+import dev.hypha.text.internal.WrittenTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,6 +23,8 @@ import java.util.stream.IntStream;
 public record SeriesFile(List<Series> series, List<String> notes) {
     private static final Pattern TIME_NAME =
             Pattern.compile("(?i)_?(time ?_?stamp|time|date ?_?time|date|ts|ds|epoch|unix)\\b.*");
+    private static final double REPEATED = 1.2;
+    private static final Pattern NUMBER = Pattern.compile("[-+(]?\\p{Sc}?\\d++(?![-:/])");
     private static final Pattern CLOCK = Pattern.compile("\\d{1,2}:\\d\\d.*");
 
     /// Reads a file. Its rows may be in any order.
@@ -48,12 +51,23 @@ public record SeriesFile(List<Series> series, List<String> notes) {
         List<String> notes = new ArrayList<>();
         List<Instant> times = TimeColumn.read(takeTimes(file, columns, options), options, notes::add);
         List<Series> all = new ArrayList<>();
-        Optional<Column> names = namesOfSeries(columns, times);
+        List<Column> labels = labels(columns, times);
+        Optional<Column> names = labels.stream().reduce(Column::joinedWith);
         boolean isChosen = options.series()
                 .filter(typed -> columns.stream().anyMatch(it -> it.isCalled(typed)))
                 .isPresent();
         List<Column> chosen =
                 isChosen ? List.of(called(file, columns, options.series().orElseThrow())) : values(columns);
+        columns.stream()
+                .filter(it -> !isChosen && !chosen.contains(it) && !labels.contains(it) && !countsRows(it))
+                .filter(it -> it.cells().stream()
+                        .limit(100)
+                        .anyMatch(cell -> NUMBER.matcher(cell).lookingAt()))
+                .forEach(it -> notes.add(it.label() + " is left out; --series reads it, or says why it cannot"));
+        if (points(times, names) * REPEATED < times.size()) {
+            notes.add(
+                    "many rows of a series have the same time; if a column tells them apart, save each series in a file of its own");
+        }
         for (Column column : chosen) {
             all.addAll(split(column, chosen.size() > 1, names, times, options, notes));
         }
@@ -126,19 +140,29 @@ public record SeriesFile(List<Series> series, List<String> notes) {
                         .allMatch(i -> column.cells().get(i).equals(Integer.toString(first + i)));
     }
 
-    /// The column of words that tells apart rows of the same time, if many times are repeated.
-    private static Optional<Column> namesOfSeries(List<Column> columns, List<Instant> times) {
-        List<Column> words =
-                columns.stream().filter(it -> !ValueColumn.hasNumbers(it)).toList();
-        long distinct = words.isEmpty() ? 0 : times.stream().distinct().count();
-        return words.stream()
-                .filter(column -> IntStream.range(0, times.size())
-                                .mapToObj(i ->
-                                        Map.entry(times.get(i), column.cells().get(i)))
-                                .distinct()
-                                .count()
-                        > 1.2 * (double) distinct)
-                .findFirst();
+    /// The columns of words that tell apart rows of the same time, if many times are repeated.
+    private static List<Column> labels(List<Column> columns, List<Instant> times) {
+        List<Column> labels = new ArrayList<>();
+        for (Column each : columns.stream()
+                .filter(it -> !ValueColumn.hasNumbers(it) || it.name().equals(JsonColumns.LABEL))
+                .toList()) {
+            Optional<Column> before = labels.stream().reduce(Column::joinedWith);
+            if (each.name().equals(JsonColumns.LABEL)
+                    || points(times, before.map(each::joinedWith).or(() -> Optional.of(each)))
+                            > REPEATED * points(times, before)) {
+                labels.add(each);
+            }
+        }
+        return labels;
+    }
+
+    /// How many rows differ in their time or their name.
+    private static int points(List<Instant> times, Optional<Column> names) {
+        return (int) IntStream.range(0, times.size())
+                .mapToObj(i -> Map.entry(
+                        times.get(i), names.map(it -> it.cells().get(i)).orElse("")))
+                .distinct()
+                .count();
     }
 
     private static List<Series> split(
@@ -148,7 +172,7 @@ public record SeriesFile(List<Series> series, List<String> notes) {
             List<Instant> times,
             ReadOptions options,
             List<String> notes) {
-        double[] values = ValueColumn.read(column, options.text().decimal());
+        double[] values = ValueColumn.read(column, options.text().decimal(), notes::add);
         Map<String, List<Series.Sample>> byName = new LinkedHashMap<>();
         List<Long> empty = new ArrayList<>();
         for (int row = 0; row < values.length; row++) {

@@ -1,5 +1,6 @@
 package dev.hypha.alerts.replay;
 
+import dev.hypha.text.internal.WrittenTime;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,8 +17,7 @@ import java.util.regex.Pattern;
 /// Reads a column of times. What one cell does not show, such as the order of day and month, follows from all.
 final class TimeColumn {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,19}([.,]\\d{1,20})?([eE]\\+?\\d{1,2})?");
-    private static final Pattern DIGITS_OF_DATE =
-            Pattern.compile("(19|20)\\d\\d(0[1-9]|1[0-2])[0-3]\\d(\\d{4}|\\d{6})?");
+
     private static final LocalDateTime DAY_ZERO_OF_SPREADSHEETS =
             LocalDate.of(1899, 12, 30).atStartOfDay();
     private static final String FORMS = "is no time; write it like 2026-03-01 14:30:00, or as seconds since 1970";
@@ -35,7 +35,7 @@ final class TimeColumn {
     static List<Instant> read(Column column, ReadOptions options, Consumer<String> notes) {
         TimeColumn reader = new TimeColumn(column, options, notes);
         String example = column.example();
-        return isNumber(example) && !DIGITS_OF_DATE.matcher(example).matches() ? reader.counted() : reader.written();
+        return isNumber(example) && !WrittenTime.isDigitsOfDate(example) ? reader.counted() : reader.written();
     }
 
     static boolean isNumber(String text) {

@@ -1,7 +1,9 @@
 package dev.hypha.alerts.replay;
 
+import dev.hypha.text.internal.DecimalSign;
+import dev.hypha.text.internal.MissingValues;
+import dev.hypha.text.internal.WrittenNumber;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,23 +11,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads a column of numbers as dashboards and spreadsheets show them: with units, groups of digits and holes.
 final class ValueColumn {
+    /// What only dashboards write for a hole.
     private static final Set<String> MISSING = Set.of(
             "",
             "-",
             "--",
             "\u2013",
             "\u2014",
-            "nan",
-            "na",
-            "n/a",
-            "#n/a",
-            "null",
-            "none",
             "nil",
             "undefined",
             "no data",
@@ -36,31 +35,14 @@ final class ValueColumn {
             "-infinity");
     private static final Pattern PLAIN = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
     private static final Pattern CELL = Pattern.compile(
-            "([+\u2212-]?)[$\u20ac\u00a3]?\\h*([.,]?\\d(?:[\\d.,'\u2019\\h]*\\d)?)([eE][+-]?\\d+)?\\h*([\\p{L}%\u00b0$\u20ac\u00a3/][\\p{L}/]{0,11})?");
-    private static final Pattern GROUPED = Pattern.compile("[1-9]\\d{0,2}(_\\d{3})+");
-    private static final Map<String, Double> FACTORS = factors();
+            "([+\u2212-]?)[$\u20ac\u00a3]?\\h*([.,]?\\d(?:[\\d.,'\u2019\\h]*\\d)?)([eE][+-]?\\d+)?\\h*([\\p{L}%\u00b0$\u20ac\u00a3/][\\p{L}/]{0,11}|(?:[KMBT]|Mil|Bil|Tri)\\h[\\p{L}/]{1,12})?");
 
     private ValueColumn() {}
 
-    /// A dashboard changes the unit from cell to cell.
-    private static Map<String, Double> factors() {
-        Map<String, Double> factors = new HashMap<>(Map.of(
-                "ns", 1e-9, "\u00b5s", 1e-6, "\u03bcs", 1e-6, "us", 1e-6, "ms", 1e-3, "s", 1.0, "min", 60.0, "mins",
-                60.0, "hour", 3600.0, "hours", 3600.0));
-        factors.putAll(Map.of("k", 1e3, "kB", 1e3, "kb", 1e3, "Mil", 1e6, "Bil", 1e9));
-        List<String> prefixes = List.of("", "K", "M", "G", "T");
-        for (int power = 0; power < prefixes.size(); power++) {
-            for (String unit : List.of("", "B", "b")) {
-                factors.put(prefixes.get(power) + unit, Math.pow(1000, power));
-                factors.put(prefixes.get(power) + "i" + unit, Math.pow(1024, power));
-            }
-        }
-        return Map.copyOf(factors);
-    }
-
     static boolean isMissing(String cell) {
         return cell.isEmpty()
-                || (!Character.isDigit(cell.charAt(0)) && MISSING.contains(cell.toLowerCase(Locale.ROOT)));
+                || (!Character.isDigit(cell.charAt(0))
+                        && (MissingValues.isWord(cell) || MISSING.contains(cell.toLowerCase(Locale.ROOT))));
     }
 
     /// Whether most of a column's first cells with a value are numbers.
@@ -74,16 +56,17 @@ final class ValueColumn {
     }
 
     /// The values, with NaN where a cell has none.
-    static double[] read(Column column, Optional<Character> decimal) {
+    static double[] read(Column column, Optional<Character> decimal, Consumer<String> notes) {
         List<String> cells = column.cells();
-        boolean isPlain = !decimal.equals(Optional.of(','))
+        char sign = decimal.orElseGet(() -> decimalSign(column, notes));
+        boolean isPlain = sign == '.'
                 && cells.stream()
                         .allMatch(it -> isMissing(it) || PLAIN.matcher(it).matches());
         double[] values = isPlain
                 ? cells.stream()
                         .mapToDouble(it -> isMissing(it) ? Double.NaN : Double.parseDouble(it))
                         .toArray()
-                : formatted(column, decimal);
+                : formatted(column, sign);
         for (int row = 0; row < values.length; row++) {
             if (Double.isInfinite(values[row])) {
                 throw column.refuse(row, "is too large a number");
@@ -92,7 +75,7 @@ final class ValueColumn {
         return values;
     }
 
-    private static double[] formatted(Column column, Optional<Character> decimal) {
+    private static double[] formatted(Column column, char sign) {
         Map<Integer, Matcher> rows = new LinkedHashMap<>();
         for (int row = 0; row < column.cells().size(); row++) {
             Matcher cell = CELL.matcher(column.cells().get(row));
@@ -102,18 +85,19 @@ final class ValueColumn {
                 throw column.refuse(row, "is no number; correct it, or leave the cell empty");
             }
         }
-        char sign = decimal.orElseGet(() -> decimalSign(column, rows));
-        boolean hasOneUnit =
-                rows.values().stream().map(ValueColumn::unit).distinct().count() == 1;
+        UnitFactors factors = new UnitFactors(
+                rows.values().stream().map(ValueColumn::unit).collect(Collectors.toSet()),
+                rows.values().stream()
+                        .anyMatch(cell -> cell.group()
+                                .chars()
+                                .anyMatch(it -> Character.getType(it) == Character.CURRENCY_SYMBOL)));
         double[] values = new double[column.cells().size()];
         Arrays.fill(values, Double.NaN);
         rows.forEach((row, cell) -> {
-            Double factor =
-                    hasOneUnit ? Double.valueOf(1) : FACTORS.get(unit(cell).replaceFirst("/s$", ""));
-            if (factor == null) {
-                throw column.refuse(row, "has another unit than other rows; export the data without formatting");
-            }
-            String digits = digits(cell.group(2), sign)
+            double factor = factors.of(unit(cell))
+                    .orElseThrow(() ->
+                            column.refuse(row, "has another unit than other rows; export the data without formatting"));
+            String digits = WrittenNumber.read(cell.group(2), sign)
                     .orElseThrow(() ->
                             column.refuse(row, "is no number with '" + sign + "' before its decimals; see --decimal"));
             double size = Double.parseDouble(digits + Objects.requireNonNullElse(cell.group(3), "")) * factor;
@@ -126,32 +110,21 @@ final class ValueColumn {
         return Objects.requireNonNullElse(cell.group(4), "");
     }
 
-    /// The sign that the first cell shows which can be read in only one way.
-    private static char decimalSign(Column column, Map<Integer, Matcher> rows) {
-        for (Matcher cell : rows.values()) {
-            boolean withPoint = digits(cell.group(2), '.').isPresent();
-            if (withPoint != digits(cell.group(2), ',').isPresent()) {
-                return withPoint ? '.' : ',';
-            }
-        }
-        for (Map.Entry<Integer, Matcher> each : rows.entrySet()) {
-            if (each.getValue().group(2).contains(",")) {
-                throw column.refuse(
-                        each.getKey(),
-                        "may be a fraction or have a separator of thousands; set --decimal to comma or point");
-            }
-        }
-        return '.';
-    }
-
-    /// A number without its groups and with a point; empty if it cannot have this decimal sign.
-    private static Optional<String> digits(String text, char sign) {
-        int at = text.indexOf(sign);
-        String whole = (at < 0 ? text : text.substring(0, at)).replaceAll("\\D", "_");
-        String fraction = at < 0 ? "0" : text.substring(at + 1);
-        return fraction.matches("\\d+")
-                        && (!whole.contains("_") || GROUPED.matcher(whole).matches())
-                ? Optional.of(whole.replace("_", "") + "." + fraction)
-                : Optional.empty();
+    private static char decimalSign(Column column, Consumer<String> notes) {
+        DecimalSign sign = new DecimalSign();
+        column.cells().stream()
+                .takeWhile(_ -> sign.proven().isEmpty())
+                .map(CELL::matcher)
+                .filter(Matcher::matches)
+                .forEach(cell -> sign.add(cell.group(2)));
+        DecimalSign.Reading reading = sign.decide(Optional.empty(), false, Optional.empty(), column.separator());
+        Optional<String> doubt =
+                reading.doubt().map(text -> column.label() + " " + text.replace("the option 'decimal'", "--decimal"));
+        doubt.ifPresent(notes);
+        return reading.sign()
+                .orElseThrow(() -> new ReplayException("line "
+                        + column.lines().get((int) column.cells().stream()
+                                .takeWhile(it -> !it.contains(","))
+                                .count()) + " of " + column.file() + " cannot be read: " + doubt.orElseThrow()));
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,7 +103,11 @@ class SeriesFileTest {
         SeriesFile file = read("t,v\n1773502200,1\n1773502200,2\n1773502260,\n");
 
         assertEquals(List.of("2026-03-14T15:30:00Z 1.0", "2026-03-14T15:30:00Z 2.0"), samples(file));
-        assertEquals(List.of("v has no value in 1 row, the first in line 4; they are left out"), file.notes());
+        assertEquals(
+                List.of(
+                        "many rows of a series have the same time; if a column tells them apart, save each series in a file of its own",
+                        "v has no value in 1 row, the first in line 4; they are left out"),
+                file.notes());
     }
 
     @Test
@@ -164,5 +169,27 @@ class SeriesFileTest {
                 .getMessage();
 
         assertTrue(message.startsWith("HYP-ALERT-001") && message.contains(place) && message.contains(cause), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+ t,host,metric,value↵T1,a,cpu,5↵T1,a,mem,900↵T1,b,cpu,7↵T1,b,mem,800 | a cpu [5.0]; a mem [900.0]; b cpu [7.0]; b mem [800.0]
+ t,a,b↵T1,900 req/s,1.5K req/s↵T2,1.25K req/s,2K req/s | a [900.0, 1250.0]; b [1500.0, 2000.0]
+ t,a,b↵T1,$900M,900 B↵T2,$1.5B,1.5 MB | a [9.0E8, 1.5E9]; b [900.0, 1500000.0]
+ t,a,b↵T1,900 W,1 KiB↵T2,1.5 kW,1 MiB | a [900.0, 1500.0]; b [1024.0, 1048576.0]
+ {"Label": "CPU", "Datapoints": [{"Timestamp": "T2", "Average": 2.5, "Unit": "Percent"}, {"Timestamp": "T1", "Average": 1}]} | Average [1.0, 2.5]
+ {"MetricDataResults": [{"Id": "m", "Label": "5xx", "Timestamps": ["T1"], "Values": [3]}, {"Id": "n", "Label": "4xx", "Timestamps": ["T2"], "Values": [4]}]} | 5xx [3.0]; 4xx [4.0]
+ """)
+    void exportsGiveAllTheirSeries(String text, String expected) throws IOException {
+        SeriesFile file = read(text.replace('↵', '\n').replaceAll("T(\\d)", "2026-03-14T10:0$1:00Z"));
+        assertEquals(
+                expected,
+                file.series().stream()
+                        .map(each -> each.name() + " "
+                                + each.samples().stream()
+                                        .map(Series.Sample::value)
+                                        .toList())
+                        .collect(Collectors.joining("; ")));
+        assertEquals(List.of(), file.notes());
     }
 }

@@ -1,4 +1,4 @@
-package dev.hypha.alerts.replay;
+package dev.hypha.text.internal;
 
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -21,13 +21,16 @@ import java.util.regex.Pattern;
 ///
 /// @param first the month, or perhaps the day if `isOrderOpen`
 /// @param second the other of the two
-record WrittenTime(int year, int first, int second, boolean isOrderOpen, LocalTime clock, Optional<ZoneId> zone) {
+public record WrittenTime(
+        int year, int first, int second, boolean isOrderOpen, LocalTime clock, Optional<ZoneId> zone) {
     private static final Pattern ISO = Pattern.compile("(\\d{4})-(\\d\\d)-(\\d\\d)[T ](\\d\\d):(\\d\\d):(\\d\\d)(Z?)");
     private static final Pattern COMPACT =
             Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)(?:[T _-]?(\\d\\d):?(\\d\\d):?(\\d\\d)?)?(?!\\d)");
     private static final Pattern CLOCK = Pattern.compile(
             "(?i)(?<![\\d+])(\\d{1,2}):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d{1,9}))?)?(?!\\d)\\s*(?:([ap])\\.?m\\b\\.?)?"
                     + "\\s*(?:(?:GMT|UTC)?([+-])(\\d{1,2})(?::?(\\d\\d))?(?!\\d))?");
+    private static final Pattern DIGITS_OF_DATE =
+            Pattern.compile("(19|20)\\d\\d(0[1-9]|1[0-2])[0-3]\\d(\\d{4}|\\d{6})?");
     private static final Pattern REGION = Pattern.compile("\\[?\\b([A-Z][a-z]+/[A-Z][\\w/-]+)]?");
     private static final Pattern REMARK = Pattern.compile("\\([A-Za-z ]{8,}\\)");
     private static final Pattern WORD = Pattern.compile("\\d{1,9}|\\p{L}+");
@@ -52,8 +55,13 @@ record WrittenTime(int year, int first, int second, boolean isOrderOpen, LocalTi
             Map.entry("pst", -8),
             Map.entry("pdt", -7));
 
+    /// Whether a number is like `20260415`, perhaps with a time of day.
+    public static boolean isDigitsOfDate(String number) {
+        return DIGITS_OF_DATE.matcher(number).matches();
+    }
+
     /// Empty if a text is no date.
-    static Optional<WrittenTime> parse(String text) {
+    public static Optional<WrittenTime> parse(String text) {
         try {
             Matcher iso = ISO.matcher(text);
             return iso.matches() && number(iso, 4) < 24
@@ -158,7 +166,7 @@ record WrittenTime(int year, int first, int second, boolean isOrderOpen, LocalTi
     }
 
     /// Empty if there is no such day.
-    Optional<ZonedDateTime> resolve(boolean dayFirst, ZoneId otherwise) {
+    public Optional<ZonedDateTime> resolve(boolean dayFirst, ZoneId otherwise) {
         boolean swaps = dayFirst && isOrderOpen;
         try {
             return Optional.of(ZonedDateTime.of(

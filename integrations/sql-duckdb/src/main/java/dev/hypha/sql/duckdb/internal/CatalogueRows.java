@@ -67,7 +67,7 @@ final class CatalogueRows {
         List<TableColumn> columns;
         try {
             columns = switch (tables.find(table, List.of()).orElseThrow()) {
-                case Source.Local local -> local.table().columns();
+                case Source.Local local -> local.common();
                 case Source.Remote remote -> remote.table().columns();
                 case Source other ->
                     other.columns().stream()

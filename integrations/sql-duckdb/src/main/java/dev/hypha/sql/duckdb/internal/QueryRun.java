@@ -71,14 +71,14 @@ final class QueryRun {
             switch (each.getValue()) {
                 case Source.Catalogue _ ->
                     fill(name, columns, List.of(CatalogueRows.of(tables, splitter.scan(name, columns))));
-                case Source.Local(OpenTable table) -> {
+                case Source.Local(OpenTable table, List<TableColumn> common) -> {
                     files.addAll(table.paths());
-                    views.add(view(name, table.select(columns)));
-                    noteGuesses(name, table.columns());
+                    views.add(view(name, table.select(columns, tables.node(), query::names)));
+                    noteTraps(common);
                 }
                 case Source.Remote(ClusterFiles.Spread table) -> {
                     views.add(view(name, SqlText.empty(columns)));
-                    noteGuesses(name, table.columns());
+                    noteTraps(table.columns());
                 }
                 case Source.State _ -> views.add(view(name, SqlText.empty(columns)));
             }
@@ -93,9 +93,18 @@ final class QueryRun {
         return "CREATE OR REPLACE VIEW " + SqlText.name(name) + " AS " + select;
     }
 
-    private void noteGuesses(String table, List<TableColumn> columns) {
-        if (columns.stream().anyMatch(TableColumn::guessed)) {
-            report.note("types of " + table + " are guessed from all its rows; 'describe " + table + "' shows them");
+    /// Warns where this query may mean another type than the one that was guessed.
+    private void noteTraps(List<TableColumn> columns) {
+        for (TableColumn each : columns) {
+            if (each.lacksOffset() && query.convertsZones() && query.names(each.name())) {
+                report.note(
+                        "the times of " + each.name()
+                                + " have no offset, and are taken as UTC; if they are local times, declare the column as timestamp");
+            } else if (each.guessed() && each.type().equals("JSON") && query.takesPartOf(each.name())) {
+                report.note("the parts of " + each.name()
+                        + " are JSON, which compares as text and counts elements from 0; cast them, as in "
+                        + each.name() + ".ms::double");
+            }
         }
     }
 

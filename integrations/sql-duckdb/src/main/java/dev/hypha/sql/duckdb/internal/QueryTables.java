@@ -5,6 +5,7 @@ import dev.hypha.Progress;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
+import dev.hypha.sql.duckdb.internal.files.CommonTypes;
 import dev.hypha.sql.duckdb.internal.files.Engines;
 import dev.hypha.sql.duckdb.internal.files.LocalTables;
 import dev.hypha.sql.duckdb.internal.files.TableRights;
@@ -49,6 +50,10 @@ final class QueryTables implements AutoCloseable {
 
     ReportDraft report() {
         return report;
+    }
+
+    String node() {
+        return terms.runtime.map(runtime -> runtime.self().id().name()).orElse(ReportDraft.HERE);
     }
 
     QueryCalls calls() {
@@ -108,13 +113,15 @@ final class QueryTables implements AutoCloseable {
             return Optional.of(open(own));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
-        return Optional.of(new Source.Remote(all.describe(name)));
+        return Optional.of(new Source.Remote(all.describe(session, name)));
     }
 
     private Source open(FileTable table) throws InterruptedException {
         leases.add(engines.tables().open(table, () -> session));
         leases.getLast().table().notes().forEach(report::note);
-        return new Source.Local(leases.getLast().table());
+        return new Source.Local(
+                leases.getLast().table(),
+                CommonTypes.of(session, leases.getLast().table().columns(), report::note));
     }
 
     private ClusterFiles files(List<String> wanted) throws InterruptedException {

@@ -20,10 +20,10 @@ sealed interface Source {
     }
 
     /// Files that this process reads itself.
-    record Local(OpenTable table) implements Source {
+    record Local(OpenTable table, List<TableColumn> common) implements Source {
         @Override
         public List<Column> columns() {
-            return table.columns().stream().map(TableColumn::column).toList();
+            return common.stream().map(TableColumn::column).toList();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.hypha.graph.TextEdges;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
+import dev.hypha.text.internal.DecimalSign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public record EdgeReader(TextEdges source) {
     /// The size up to which a file may be a mere header.
     private static final int TOP_BYTES = 1 << 16;
 
+    private static final int DOUBTED_ROWS = 100_000;
     private static final int PAIRED_ENDS = 1024;
 
     /// An id, a separator and more; but no single number with decimals or separators of thousands.
@@ -122,6 +124,7 @@ public record EdgeReader(TextEdges source) {
         try {
             if (Files.isRegularFile(source.edges())) {
                 warningOfEdges().ifPresent(what -> warnings.add(source.edges() + " " + what));
+                doubts().forEach(what -> warnings.add(source.edges() + " " + what));
             }
             Optional<Path> vertices = source.vertices().filter(Files::isRegularFile);
             if (vertices.isPresent()) {
@@ -150,6 +153,36 @@ public record EdgeReader(TextEdges source) {
                     : "its " + rows.lines() + " lines are empty, comments or names of columns";
             return Optional.of("has no edges: " + seen + "; is it the right file?");
         }
+    }
+
+    /// What the file may mean in another way than it is read.
+    private List<String> doubts() throws IOException {
+        List<String> doubts = new ArrayList<>();
+        try (TextRows rows = openEdges()) {
+            if (MatrixMarket.begins(rows.opening()) || source.format().adjacency()) {
+                return doubts;
+            }
+            int weight = EdgeColumns.of(rows, source.format().columns(), source.weighted())
+                    .weight();
+            DecimalSign weights = new DecimalSign();
+            for (int row = 0; row < DOUBTED_ROWS && rows.next(); row++) {
+                if (weight != EdgeColumns.NONE && weights.proven().isEmpty()) {
+                    weights.add(rows.text(weight));
+                }
+            }
+            weights.decide(
+                            source.format().text().decimal(),
+                            false,
+                            Optional.empty(),
+                            rows.separator().sign())
+                    .doubt()
+                    .ifPresent(doubt -> doubts.add("in column " + (weight + 1) + " " + doubt));
+            if (rows.numberedComment() > 0) {
+                doubts.add("has lines that begin with # and a digit, such as line " + rows.numberedComment()
+                        + ", which are left out as comments; if they are rows, put their first cell in quotes");
+            }
+        }
+        return doubts;
     }
 
     private TextRows openEdges() throws IOException {

@@ -11,6 +11,7 @@ import dev.hypha.stream.internal.data.Json;
 import dev.hypha.stream.internal.data.RecordAccess;
 import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.stream.internal.files.values.StrictJson;
+import dev.hypha.text.internal.Formulas;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 /// Writes results as CSV. A record within a record has columns such as `window.start`; a list or map is JSON in a cell.
 public final class CsvEncoder {
     static final String EXTENSION = ".csv";
-    private static final Pattern FORMULA = Pattern.compile("[\t\r]|\\s*[=+@-]");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^\\s|\\s$");
 
     private record Cell(String name, JavaType type, Function<Object, Optional<?>> value) {}
@@ -85,7 +85,7 @@ public final class CsvEncoder {
             JsonNode json = tree(value, type, mapper);
             text = json.isValueNode() ? json.asText() : json.toString();
         }
-        String safe = escapesFormulas && FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        String safe = escapesFormulas ? Formulas.escaped(text) : text;
         return NEEDS_QUOTES.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
     }
 

@@ -8,12 +8,12 @@ import dev.hypha.stream.internal.data.Json;
 import dev.hypha.stream.internal.files.values.FieldNames;
 import dev.hypha.stream.internal.files.values.Scalar;
 import dev.hypha.text.NumberColumn;
+import dev.hypha.text.internal.MissingValues;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// @param name its name in the header
 /// @param scalar empty for a text
 record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar> scalar) {
-    /// How exports of databases, R and spreadsheets write that a value is missing.
-    private static final Pattern MISSING = Pattern.compile("(?i)NULL|\\\\N|NA|#?N/A|NaN|None");
 
     static CsvField of(RecordComponent field, Map<String, String> names, Map<Class<?>, Scalar> scalars) {
         JavaType declared = Json.MAPPER.constructType(field.getGenericType());
@@ -63,7 +61,7 @@ record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar>
             Object value = scalar.isEmpty() ? cell : scalar.get().parse(withPoint(cell, numbers));
             return isOptional ? Optional.of(value) : value;
         } catch (IllegalArgumentException e) {
-            if (isOptional && MISSING.matcher(cell).matches()) {
+            if (isOptional && MissingValues.isWord(cell)) {
                 return Optional.empty();
             }
             throw new IllegalArgumentException(

@@ -4,12 +4,12 @@ import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.StreamDefaults;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.TextFormat;
+import dev.hypha.text.internal.UnfinishedFiles;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
 
@@ -30,7 +30,6 @@ public record FileSettings(
         Optional<Boolean> subfolders,
         Optional<Boolean> readsCopies,
         boolean isTable) {
-    private static final Pattern UNFINISHED = Pattern.compile("(?is)[._].*|.*(\\.tmp|\\.part|~)");
 
     public FileSettings {
         pattern.ifPresent(FileSettings::glob);
@@ -88,14 +87,9 @@ public record FileSettings(
         return new FileSettings(path, pattern, follows, text, values, subfolders, readsCopies, true);
     }
 
-    /// Whether a name is one that programs give to what is hidden or not complete.
-    static boolean isUnfinished(String name) {
-        return UNFINISHED.matcher(name).matches();
-    }
-
     /// Whether the files of a subfolder are read.
     boolean enters(String folder) {
-        return !isUnfinished(folder) && subfolders.orElse(folder.indexOf('=') > 0);
+        return !UnfinishedFiles.has(folder) && subfolders.orElse(folder.indexOf('=') > 0);
     }
 
     /// Whether a file is among those that are read.
@@ -122,7 +116,7 @@ public record FileSettings(
 
     /// Which names in the folder are read.
     PathMatcher names() {
-        return pattern.map(FileSettings::glob).orElse(name -> !isUnfinished(name.toString()));
+        return pattern.map(FileSettings::glob).orElse(name -> !UnfinishedFiles.has(name.toString()));
     }
 
     private static PathMatcher glob(String pattern) {

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.text.internal.UnfinishedFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -97,7 +98,7 @@ final class Listing {
         }
         for (Path other : others) {
             String name = other.getFileName().toString();
-            if (isFolder && !FileSettings.isUnfinished(name) && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
+            if (isFolder && !UnfinishedFiles.has(name) && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
                 if (settings.enters(name)) {
                     listUnlessGone(other, prefix + name + "/");
                 } else {

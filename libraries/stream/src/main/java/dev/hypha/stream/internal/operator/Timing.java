@@ -3,6 +3,7 @@ package dev.hypha.stream.internal.operator;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.UnitlessTimes;
+import dev.hypha.text.internal.WrittenTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.ToLongFunction;
@@ -10,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives events their times, and reports how far these have come. A time far ahead of both the clock and the earlier
-/// events is not reported: it would close all windows before it.
 public final class Timing implements Operator {
     /// How far ahead a time may be.
     public static final long AHEAD_MAX = Duration.ofDays(1).toMillis();
@@ -77,6 +77,13 @@ public final class Timing implements Operator {
                     context.label(),
                     Instant.ofEpochMilli(first),
                     doubt);
+        }
+        if (hasRealClock && suspectsSeconds && WrittenTime.isDigitsOfDate(Long.toString(first))) {
+            LOG.warn(
+                    "an event at {} has the time {}; if {} is a date, set the source's options time-pattern, such as yyyyMMdd, and time-zone",
+                    context.label(),
+                    Instant.ofEpochMilli(first),
+                    first);
         }
         reached = first;
     }

@@ -4,9 +4,8 @@ import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
+import dev.hypha.sql.internal.TextOptions;
 import dev.hypha.sql.internal.Values;
-import dev.hypha.text.TextFormat;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -17,7 +16,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,10 @@ public final class ChildMain {
             switch (request.kind()) {
                 case RUN -> truncated = database.run(request.text(0), request.list(1), request.number(2));
                 case APPEND -> database.append(request.text(0), request.bytes(1));
-                case CLEAN -> send(Kind.ROWS, List.of(clean(request)));
+                case SCAN ->
+                    TextFileReader.scan(filesOf(request).getFirst(), Path.of(request.text(3)))
+                            .ifPresent(this::send);
+                case CLEAN -> clean(request);
                 default -> throw new IllegalStateException(request.kind() + " is no request");
             }
             send(Kind.DONE, List.of(truncated));
@@ -112,20 +116,31 @@ public final class ChildMain {
         }
     }
 
-    private static byte[] clean(Frame request) throws IOException {
-        TextFormat format = TextFormat.OPEN;
-        for (Iterator<String> options = request.texts(1).iterator(); options.hasNext(); ) {
-            format = format.with(options.next(), options.next());
-        }
-        ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    private void clean(Frame request) throws IOException {
         try (CleanRows clean = new CleanRows(Path.of(request.text(3)))) {
-            for (String file : request.texts(0)) {
-                for (FileColumn each : TextFileReader.copy(Path.of(file), format, request.texts(2), clean)) {
-                    rows.write(Values.bytesOf(each.asRow()));
-                }
+            for (TextFile each : filesOf(request)) {
+                send(TextFileReader.copy(each, clean));
             }
         }
-        return rows.toByteArray();
+    }
+
+    private static List<TextFile> filesOf(Frame request) {
+        TextOptions options = TextOptions.of(pairs(request.texts(1)));
+        return request.texts(0).stream()
+                .map(each -> new TextFile(Path.of(each), options, pairs(request.texts(2))))
+                .toList();
+    }
+
+    private static Map<String, String> pairs(List<String> texts) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (Iterator<String> each = texts.iterator(); each.hasNext(); ) {
+            pairs.put(each.next(), each.next());
+        }
+        return pairs;
+    }
+
+    private void send(FileContent content) {
+        send(Kind.ROWS, List.of(Values.bytesOf(content.asRow())));
     }
 
     private synchronized void send(Kind kind, List<? extends @Nullable Object> parts) {

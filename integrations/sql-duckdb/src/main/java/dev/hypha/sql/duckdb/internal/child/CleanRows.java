@@ -2,26 +2,24 @@ package dev.hypha.sql.duckdb.internal.child;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.hypha.sql.SqlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes the rows of text files in one plain form for DuckDB, which would guess their formats differently from the
-/// rest of Hypha: JSON Lines with all values as texts, `f` for the number of the file from 1, and `l` for the line.
 final class CleanRows implements AutoCloseable {
-    static final int COLUMNS_MAX = 2_000;
 
     private final JsonGenerator out;
-    private final Map<String, SerializedString> keys = new HashMap<>();
+    private final Map<String, String> keys = new HashMap<>();
     private int files;
-
-    /// A column of the current file.
-    record Target(String name, SerializedString key, TypeGuess guess) {}
+    private long rowBytes;
 
     CleanRows(Path file) throws IOException {
         out = new JsonFactory().setRootValueSeparator("\n").createGenerator(Files.newOutputStream(file));
@@ -32,29 +30,39 @@ final class CleanRows implements AutoCloseable {
     }
 
     /// Names that differ only in their letter case are one column.
-    Target column(Path file, String name) {
-        SerializedString key = keys.computeIfAbsent(
-                name.toLowerCase(Locale.ROOT), _ -> new SerializedString(Integer.toString(keys.size())));
-        if (keys.size() > COLUMNS_MAX) {
-            throw SqlException.Kind.FILE.because(
-                    file + " brings the table to more than " + COLUMNS_MAX + " columns; is it the right file?");
+    TextFile.Field column(TextFile file, String name) {
+        String key = keys.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> Integer.toString(keys.size()));
+        if (keys.size() > TextFile.COLUMNS_MAX) {
+            throw SqlException.Kind.FILE.because(file.path + " brings the table to more than " + TextFile.COLUMNS_MAX
+                    + " columns; is it the right file?");
         }
-        return new Target(name, key, new TypeGuess());
+        return file.add(key, name);
     }
 
-    void beginRow(long line) throws IOException {
+    /// @param token empty in CSV
+    record Cell(TextFile.Field field, String value, Optional<JsonToken> token) {}
+
+    /// Writes a whole row, and lets it count for the types.
+    void write(long line, List<Cell> cells) throws IOException {
         out.writeStartObject();
         out.writeNumberField("f", files);
         out.writeNumberField("l", line);
-    }
-
-    void write(Target column, String value) throws IOException {
-        out.writeFieldName(column.key);
-        out.writeString(value);
-    }
-
-    void endRow() throws IOException {
+        long characters = 0;
+        for (Cell each : cells) {
+            if (each.token.isPresent()) {
+                each.field.guess().addJson(each.token.get(), each.value, line);
+            } else {
+                each.field.guess().addField(each.value, line);
+            }
+            out.writeStringField(each.field.key(), each.value);
+            characters += each.value.length() + 2;
+        }
         out.writeEndObject();
+        rowBytes = Math.max(rowBytes, 6 * characters); // the longest escape
+    }
+
+    long rowBytes() {
+        return rowBytes;
     }
 
     @Override

@@ -1,29 +1,34 @@
 package dev.hypha.sql.duckdb.internal.child;
 
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// A column of one text file, and what all its values could be.
 ///
 /// @param file the file
-/// @param key the name of the column in the clean rows
+/// @param key the name of the column in the clean rows; in a plain file its position or spelling, or [#CONSTANT] and
+/// its value
 /// @param name its name in the file, or one by its position
-/// @param named whether the name is from the file or declared
 /// @param kinds the bits of the [Kind]s that all its values have
 /// @param decimalComma whether its numbers are written like `1.234,5`
 /// @param oddValue the first value that makes a text of what mostly looks like numbers or dates, with its line; or
 ///     empty
-/// @param totalsLine the last line, if it begins like a row of totals; or 0
+/// @param isBare whether DuckDB reads its numbers and times as they are written
+/// @param lacksOffset whether it has a time of day without an offset
+/// @param doubt how else its numbers could be read; or empty
 public record FileColumn(
         String file,
         String key,
         String name,
-        boolean named,
         long kinds,
         boolean decimalComma,
         String oddValue,
-        long totalsLine) {
+        boolean isBare,
+        boolean lacksOffset,
+        String doubt) {
+    /// Begins the key of a column that comes from the path. No other key begins with a blank.
+    public static final String CONSTANT = " ";
+
     /// Numbers like `-1,234.5`, without zeros in front: those belong to codes.
     public static final String WITH_POINT =
             "-?((0|[1-9][0-9]*|[1-9][0-9]{0,2}(,[0-9]{3})+)(\\.[0-9]+)?|\\.[0-9]+)([eE][-+]?[0-9]{1,3})?|-?Infinity|NaN";
@@ -61,20 +66,35 @@ public record FileColumn(
         }
     }
 
-    List<Object> asRow() {
-        return List.of(file, key, name, named, kinds, decimalComma, oddValue, totalsLine);
+    /// Whether all its values have a kind.
+    public boolean is(Kind kind) {
+        return (kinds & kind.bit()) != 0;
     }
 
-    /// Reads what the child has sent.
-    public static FileColumn of(List<@Nullable Object> row) {
+    /// Whether all its values have the kind with this type.
+    public boolean fits(String type) {
+        return Stream.of(Kind.values()).anyMatch(kind -> kind.type.equals(type) && is(kind));
+    }
+
+    /// The first type that fits all its values.
+    public String type() {
+        return Stream.of(Kind.values()).filter(this::is).findFirst().orElse(Kind.TEXT).type;
+    }
+
+    List<Object> asRow() {
+        return List.of(file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt);
+    }
+
+    static FileColumn of(List<?> row) {
         return new FileColumn(
-                String.valueOf(row.get(0)),
-                String.valueOf(row.get(1)),
-                String.valueOf(row.get(2)),
-                Objects.equals(row.get(3), true),
-                (Long) Objects.requireNonNull(row.get(4)),
-                Objects.equals(row.get(5), true),
-                String.valueOf(row.get(6)),
-                (Long) Objects.requireNonNull(row.get(7)));
+                (String) row.get(0),
+                (String) row.get(1),
+                (String) row.get(2),
+                (Long) row.get(3),
+                (Boolean) row.get(4),
+                (String) row.get(5),
+                (Boolean) row.get(6),
+                (Boolean) row.get(7),
+                (String) row.get(8));
     }
 }

@@ -12,7 +12,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between a process and its child, over the child's standard input and output. Each is a length, and a
-/// list of [Values] whose first one is the name of a [Kind].
 public final class Frames {
     /// The most that a row, and so a frame, may take.
     public static final int BYTES_MAX = 64 << 20;
@@ -25,6 +24,9 @@ public final class Frames {
         APPEND,
         /// Text files, their options, declared names of columns, and the file for their clean rows.
         CLEAN,
+        /// The same for one file, with the path of its bytes as the last part. It has no rows unless the file is
+        /// plain.
+        SCAN,
         /// Replaces the database by a new one.
         RESET,
         /// The names and the types of a result.

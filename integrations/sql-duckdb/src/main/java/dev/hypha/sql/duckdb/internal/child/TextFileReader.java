@@ -1,45 +1,52 @@
 package dev.hypha.sql.duckdb.internal.child;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.sql.SqlException;
-import dev.hypha.text.TextFormat;
-import dev.hypha.text.TextInput;
+import dev.hypha.sql.internal.TextOptions;
+import dev.hypha.text.Quotes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
-/// Copies a text file to clean rows, as JSON or as CSV.
+/// Reads a text file, as JSON or as CSV.
 final class TextFileReader {
-    private static final int SAMPLE = 4_096;
-
-    /// Only JSON begins so. A header such as `[id],[name]` does not.
-    private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*(]\\s*$|\\{)|\\{\\s*[\"}])");
-
     private TextFileReader() {}
 
-    /// Copies one file.
-    ///
-    /// @param declared the names of the declared columns
-    /// @return the columns of the file
-    static List<FileColumn> copy(Path file, TextFormat format, List<String> declared, CleanRows clean)
-            throws IOException {
+    /// Copies a file to clean rows.
+    static FileContent copy(TextFile file, CleanRows clean) throws IOException {
         clean.beginFile();
         try {
-            String begin;
-            try (InputStream in = TextInput.open(file, format)) {
-                begin = new String(in.readNBytes(SAMPLE), ISO_8859_1);
-            }
-            boolean isJson = JSON.matcher(begin).lookingAt()
-                    || file.getFileName().toString().matches("(?i).*\\.(json|jsonl|ndjson)(\\.\\w{2,3})?");
-            return isJson ? new JsonReader(file, clean).copy(format) : CsvReader.copy(file, format, declared, clean);
+            return file.isJson() ? new JsonReader(file, clean).copy() : CsvReader.copy(file, clean);
         } catch (CharacterCodingException e) {
             throw SqlException.Kind.FILE.because(
-                    file
+                    file.path
                             + " has bytes that are not valid in its encoding; set it with the option 'encoding', such as windows-1252");
         }
+    }
+
+    /// Finds the types of a file that DuckDB can read itself; empty for another one.
+    ///
+    /// @param content the file, or a copy of it
+    static Optional<FileContent> scan(TextFile file, Path content) throws IOException {
+        TextOptions options = file.options;
+        if (options.quotes() != Quotes.DOUBLED
+                || options.timePattern().isPresent()
+                || options.skipsUnfinished()
+                || !options.format().encoding().orElse(UTF_8).equals(UTF_8)) {
+            return Optional.empty();
+        }
+        String top;
+        try (InputStream in = Files.newInputStream(content)) {
+            top = new String(in.readNBytes(PlainScan.BUFFER_BYTES), UTF_8);
+        }
+        String firstLine = top.substring(0, top.indexOf('\n') + 1);
+        if (firstLine.isEmpty() || firstLine.contains("\uFFFD") || top.contains("\0")) {
+            return Optional.empty(); // packed, or in another encoding
+        }
+        return file.isJson() ? PlainJson.scan(file, content) : PlainCsv.scan(file, content, firstLine);
     }
 }

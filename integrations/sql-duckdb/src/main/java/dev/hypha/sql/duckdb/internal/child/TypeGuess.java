@@ -1,11 +1,20 @@
 package dev.hypha.sql.duckdb.internal.child;
 
+import com.fasterxml.jackson.core.JsonToken;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
+import dev.hypha.text.RowFields;
+import dev.hypha.text.internal.DecimalSign;
+import dev.hypha.text.internal.MissingValues;
+import dev.hypha.text.internal.WrittenTime;
 import java.math.BigInteger;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out what all values of a column could be. It sees each of them, so no later line can contradict it.
 final class TypeGuess {
@@ -18,71 +27,142 @@ final class TypeGuess {
 
     /// Numbers and dates as spreadsheets show them, such as `(3.25)`, `$5`, `31.01.2026` or `31 Jan 2026`.
     private static final Pattern ALIKE = Pattern.compile(
-            "[-\u2212(]?\\p{Sc}? ?\\p{Nd}[\\p{Nd}.,/'\uFF0E\\h]*[-)%\\p{Sc}]?|[0-9]{1,2}[- ]\\p{L}{3,9}[- ][0-9]{2,4}");
+            "[-+\u2212(]?\\p{Sc}? ?\\p{Nd}[\\p{Nd}.,/'\uFF0E\\h]*[-)%\\p{Sc}]?|[0-9]{1,2}[- ]\\p{L}{3,9}[- ][0-9]{2,4}");
 
     /// Digits that are rightly a text.
-    private static final Pattern CODE = Pattern.compile("\\+?[0-9]*");
+    private static final Pattern CODE = Pattern.compile("[0-9]*|\\+[0-9]{7,}");
 
     private static final int SAMPLE = 100;
 
+    final DecimalSign sign = new DecimalSign();
     private long kinds = -1;
     private int sampled;
     private int alike;
-    private String oddValue = "";
-    private boolean hasPointOnly;
-    private boolean hasCommaOnly;
+    private @Nullable Example first;
+    private @Nullable Example odd;
 
-    /// Whether there is a number such as `1,234`, which both ways of writing allow.
-    private boolean hasUnclearComma;
+    /// A plus begins a telephone number, unless the column has a minus too.
+    private @Nullable Example plus;
+    private boolean hasMinus;
+    private boolean isBare = true;
+    private boolean lacksOffset;
+    private final Set<JsonToken> tokens = EnumSet.noneOf(JsonToken.class);
+
+    /// The [Forms] of which a further value would change nothing.
+    private int knownForms;
+    private boolean isSettled;
+
+    private record Example(String value, long line) {
+        static @Nullable Example either(@Nullable Example own, @Nullable Example later, long linesBefore) {
+            return own != null || later == null ? own : new Example(later.value, later.line + linesBefore);
+        }
+    }
 
     /// A field of a row, which may be anything.
     void addField(String value, long line) {
         if (value.isEmpty()) {
+            isBare = false;
             return;
         }
-        long found = ofWhole(value);
+        boolean hasPlus = value.length() > 1 && value.charAt(0) == '+' && value.charAt(1) != '-';
+        String number = hasPlus ? value.substring(1) : value;
+        long found = ofWhole(number);
+        found = found == 0 ? ofFraction(number) : found;
         if (found == 0) {
-            found = ofFraction(value) | ofTime(value) | ofBoolean(value);
+            found = ofTime(value) | ofBoolean(value);
+        } else {
+            sign.add(number);
+            plus = plus == null && hasPlus ? new Example(value, line) : plus;
+            hasMinus |= value.charAt(0) == '-';
+            isBare &= !hasPlus && value.indexOf(',') < 0;
         }
-        noteIfOdd(value, found, line);
-        add(found);
+        add(value, found, line);
     }
 
-    /// A text of JSON, which is never a number.
-    void addText(String value, long line) {
-        long found = ofTime(value);
-        noteIfOdd(value, found, line);
-        add(found);
+    /// A value of JSON, where a text is never a number.
+    void addJson(JsonToken token, String value, long line) {
+        add(
+                value,
+                switch (token) {
+                    case VALUE_STRING -> ofTime(value);
+                    case VALUE_NUMBER_INT -> ofWhole(value);
+                    case VALUE_NUMBER_FLOAT -> Kind.NUMBER.bit();
+                    case VALUE_TRUE, VALUE_FALSE -> Kind.BOOLEAN.bit();
+                    default -> Kind.NESTED.bit();
+                },
+                line);
+        tokens.add(token);
+        odd = odd == null && isMixedJson() ? new Example(value, line) : odd;
     }
 
-    /// Looks at the first values, and at the first one that has no type.
-    private void noteIfOdd(String value, long found, long line) {
+    private void add(String value, long found, long line) {
         if (sampled < SAMPLE) {
             sampled++;
-            alike += found != 0 || ALIKE.matcher(value).matches() ? 1 : 0;
+            alike += found != 0 || looksTyped(value) ? 1 : 0;
         }
-        if (found == 0 && oddValue.isEmpty() && !CODE.matcher(value).matches()) {
-            oddValue = "line " + line + " has '" + value.substring(0, Math.min(value.length(), 40)) + "'";
-        }
-    }
-
-    /// See [FileColumn#oddValue].
-    String oddValue() {
-        return alike * 2 >= sampled ? oddValue : "";
-    }
-
-    /// A number of JSON.
-    void addNumber(String value) {
-        long whole = ofWhole(value);
-        add(whole == 0 ? Kind.NUMBER.bit() : whole);
-    }
-
-    void add(Kind kind) {
-        add(kind.bit());
-    }
-
-    private void add(long found) {
+        boolean wasText = isText();
         kinds &= found | Kind.TEXT.bit();
+        first = first == null ? new Example(value, line) : first;
+        if (odd == null
+                && isText()
+                && ((found & ~Kind.TEXT.bit()) == 0 ? !CODE.matcher(value).matches() : !wasText)) {
+            odd = new Example(value, line);
+        }
+        isSettled = odd != null && sampled == SAMPLE;
+    }
+
+    private static boolean looksTyped(String value) {
+        return value.length() < 50
+                && (ALIKE.matcher(value).matches()
+                        || MissingValues.isWord(value)
+                        || WrittenTime.parse(value)
+                                .filter(time -> time.resolve(time.first() > 12, ZoneOffset.UTC)
+                                        .isPresent())
+                                .isPresent());
+    }
+
+    /// Whether it is a text, whatever follows.
+    boolean isSettled() {
+        return isSettled;
+    }
+
+    /// Whether a value of a form need not be added. If it must, the caller does so at once.
+    boolean knows(int form) {
+        if ((knownForms & form) != 0) {
+            return true;
+        }
+        knownForms |= sampled == SAMPLE ? form : 0;
+        return false;
+    }
+
+    /// Takes what was found in the rows that follow.
+    void addAll(TypeGuess later, long linesBefore) {
+        boolean wasText = isText() || later.isText();
+        kinds &= later.kinds;
+        if (sampled < SAMPLE) {
+            sampled += later.sampled;
+            alike += later.alike;
+        }
+        odd = Example.either(odd, isText() && !wasText ? later.first : later.odd, linesBefore);
+        plus = Example.either(plus, later.plus, linesBefore);
+        hasMinus |= later.hasMinus;
+        isBare &= later.isBare;
+        lacksOffset |= later.lacksOffset;
+        tokens.addAll(later.tokens);
+        sign.addAll(later.sign);
+    }
+
+    private boolean isText() {
+        return kinds == Kind.TEXT.bit();
+    }
+
+    boolean isEmpty() {
+        return (kinds & Kind.NOTHING.bit()) != 0;
+    }
+
+    /// Whether values of JSON that are no texts are read as texts.
+    boolean isMixedJson() {
+        return isText() && tokens.size() > (tokens.contains(JsonToken.VALUE_STRING) ? 1 : 0);
     }
 
     private static long ofWhole(String value) {
@@ -103,17 +183,11 @@ final class TypeGuess {
         return (isLong ? Kind.LONG.bit() : 0) | Kind.HUGE.bit() | Kind.NUMBER.bit();
     }
 
-    /// Also looks at a column that has other values, because its type may be declared.
-    private long ofFraction(String value) {
+    private static long ofFraction(String value) {
         if ("0123456789-.IN".indexOf(value.charAt(0)) < 0) {
             return 0;
         }
-        boolean point = POINT.matcher(value).matches();
-        boolean comma = (!point || !hasPointOnly) && COMMA.matcher(value).matches();
-        hasPointOnly |= point && !comma;
-        hasCommaOnly |= comma && !point;
-        hasUnclearComma |= point && comma && value.contains(",");
-        return point || comma ? Kind.NUMBER.bit() : 0;
+        return POINT.matcher(value).matches() || COMMA.matcher(value).matches() ? Kind.NUMBER.bit() : 0;
     }
 
     private long ofTime(String value) {
@@ -126,6 +200,7 @@ final class TypeGuess {
                         .isValidDay(Integer.parseInt(time.group(3)))) {
             return 0;
         }
+        lacksOffset |= time.group(4) != null && time.group(8) == null;
         return Kind.TIME.bit() | (time.group(4) == null ? Kind.DATE.bit() : 0);
     }
 
@@ -133,23 +208,41 @@ final class TypeGuess {
         return value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false") ? Kind.BOOLEAN.bit() : 0;
     }
 
-    /// The decimal sign that the column's own values prove.
-    Optional<Character> decimalSign() {
-        return hasPointOnly == hasCommaOnly ? Optional.empty() : Optional.of(hasPointOnly ? '.' : ',');
+    /// The decimal sign that it proves, if it has only numbers.
+    Optional<Character> provenSign() {
+        return sign.proven().filter(_ -> (kinds & Kind.NUMBER.bit()) != 0);
     }
 
-    boolean hasUnclearComma() {
-        return hasUnclearComma;
-    }
-
-    boolean isOfNumbers() {
-        return (kinds & Kind.NUMBER.bit()) != 0;
-    }
-
-    /// @param sign the decimal sign, if anything shows it
-    long kinds(Optional<Character> sign) {
-        boolean contradicts =
-                sign.map(each -> each == ',' ? hasPointOnly : hasCommaOnly).orElse(hasUnclearComma || hasCommaOnly);
-        return contradicts ? kinds & ~Kind.NUMBER.bit() : kinds;
+    FileColumn describe(String file, TextFile.Field field, DecimalSign.Reading reading) {
+        boolean hasNumbers = (kinds & Kind.NUMBER.bit()) != 0;
+        boolean fitsSign = reading.sign().filter(sign::allows).isPresent();
+        boolean isComma = reading.sign().equals(Optional.of(','));
+        @Nullable Example code = hasMinus ? null : plus;
+        @Nullable
+        Example shown = odd == null && code != null && !CODE.matcher(code.value).matches() ? code : odd;
+        String why = "";
+        if (hasNumbers && !fitsSign) {
+            why = "it " + reading.doubt().orElse("has numbers with the other decimal sign");
+        } else if (shown != null && alike * 2 >= sampled) {
+            why = "line " + shown.line + " has '" + RowFields.shown(shown.value) + "'"
+                    + (MissingValues.isWord(shown.value) ? " (the option 'null' names words for NULL)" : "");
+        }
+        boolean isRead =
+                fitsSign && (field.type().isEmpty() ? hasNumbers : field.type().matches(".*INT.*|DOUBLE|DECIMAL.*"));
+        return new FileColumn(
+                file,
+                field.key(),
+                field.name(),
+                code != null || !fitsSign ? Kind.TEXT.bit() : kinds,
+                isComma,
+                why,
+                isBare && !isComma,
+                lacksOffset,
+                isRead
+                                || (reading.sign().isEmpty()
+                                        && !field.type().isEmpty()
+                                        && !field.type().equals("VARCHAR"))
+                        ? reading.doubt().orElse("")
+                        : "");
     }
 }

@@ -5,12 +5,14 @@ import dev.hypha.NodeId;
 import dev.hypha.cluster.Answers;
 import dev.hypha.spi.Catalogue;
 import dev.hypha.sql.SqlException;
+import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.sql.internal.Deadline;
 import dev.hypha.sql.internal.QueryCalls;
 import dev.hypha.sql.internal.ReportDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,6 +117,13 @@ public final class ClusterFiles {
 
     /// Reports the workers that may have rows of a table, and do not give them.
     public void reportOthers(String table) {
+        listings.values().stream()
+                .flatMap(each -> each.holders().getOrDefault(table, List.of()).stream())
+                .filter(node -> !listings.containsKey(node) && !unanswered.containsKey(node))
+                .forEach(node -> report.missing(
+                        table,
+                        node,
+                        "it has left with its files; if it will not return, run 'hypha node gone " + node + "'"));
         unanswered.forEach((node, failure) -> {
             if (QueryCalls.isUnknown(failure)) {
                 report.note("node " + node
@@ -131,7 +140,7 @@ public final class ClusterFiles {
     }
 
     /// Asks the holders of a table for its columns. They read text files that are new to them.
-    public Spread describe(String table) throws InterruptedException {
+    public Spread describe(Session session, String table) throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
         Answers<FileFunctions.Description> answers;
@@ -148,8 +157,13 @@ public final class ClusterFiles {
             });
             description.notes().forEach(note -> report.note("on node " + node + ": " + note));
         });
-        List<TableColumn> columns =
-                TableColumn.union(answers.answered().values().stream().map(FileFunctions.Description::columns));
+        List<TableColumn> columns = CommonTypes.of(
+                session,
+                answers.answered().values().stream()
+                        .flatMap(each -> each.columns().stream())
+                        .toList(),
+                report::note);
+        noteSharedFiles(table, answers.answered());
         if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
             throw SqlException.Kind.FILE.because(
                     "a type of " + table + " has a semicolon, which could end a statement; rename that field");
@@ -167,6 +181,17 @@ public final class ClusterFiles {
             }
         });
         return new Spread(table, columns, List.copyOf(answers.answered().keySet()), spares);
+    }
+
+    private void noteSharedFiles(String table, Map<NodeId, FileFunctions.Description> all) {
+        Map<Long, NodeId> owners = new HashMap<>();
+        all.forEach((node, description) -> description.fingerprints().forEach(file -> {
+            NodeId first = owners.computeIfAbsent(file, _ -> node);
+            if (!first.equals(node)) {
+                report.note("the nodes " + first + " and " + node + " have the same files of " + table
+                        + ", whose rows count once for each; move the table to sql.same-on-all");
+            }
+        }));
     }
 
     /// Leaves time to answer with the rows of the others, if a worker is too slow.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
+import dev.hypha.text.internal.UnfinishedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,8 +17,11 @@ import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -30,6 +34,7 @@ import java.util.regex.Pattern;
 record DataFile(Path path, long size, FileTime changed, String identity) {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final int FILES_MAX = 100_000;
+    private static final Duration SETTLED = Duration.ofMinutes(1);
 
     /// Returns the files that are not empty, in the order of their paths.
     ///
@@ -127,5 +132,22 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
         try (InputStream in = Files.newInputStream(path)) {
             return new String(in.readNBytes(4), ISO_8859_1).equals("PAR1");
         }
+    }
+
+    boolean mayGrow() {
+        return changed.toInstant().isAfter(Instant.now().minus(SETTLED));
+    }
+
+    /// Whether it is named like a backup or half an upload, and the table's path does not ask for such names.
+    boolean isUnfinishedIn(FileTable table) {
+        String name = String.valueOf(path.getFileName());
+        return UnfinishedFiles.has("a" + name) && !UnfinishedFiles.has("a" + table.path());
+    }
+
+    /// The same on all nodes that see this file, also through different mounts.
+    long fingerprint() {
+        return 31L * changed.hashCode()
+                + ((long) Objects.hash(String.valueOf(path.getFileName()), size, identity.replaceFirst("dev=\\w+", ""))
+                        << 32);
     }
 }

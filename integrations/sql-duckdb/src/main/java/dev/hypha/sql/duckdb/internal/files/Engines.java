@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeId;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.NodeBridge;
@@ -8,15 +9,18 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.process.ChildPool;
 import dev.hypha.sql.internal.SqlLibrary;
 import dev.hypha.sql.internal.SqlSettings;
+import dev.hypha.transport.PeerInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// What a process has for queries: its children, its tables of files, and their folder. Nothing of it exists before the
-/// first query. Thread safe.
 public final class Engines implements NodeService {
     private final SqlSettings settings;
 
@@ -27,6 +31,7 @@ public final class Engines implements NodeService {
     private final LocalTables tables = new LocalTables(this::folder);
     private final WaitingParts parts = new WaitingParts(this::folder);
     private @Nullable NodeFolder folder;
+    private volatile Optional<KnownHolders> holders = Optional.empty();
 
     /// Starts the service of each node.
     public static final class Provider implements NodeService.Provider {
@@ -42,6 +47,7 @@ public final class Engines implements NodeService {
         public NodeService start(NodeServices services) {
             NodeBridge node = NodeBridge.of(services.runtime());
             Engines engines = new Engines(SqlSettings.of(node.settings()));
+            engines.holders = Optional.of(new KnownHolders(node, engines.settings));
             node.metrics().provide(SqlLibrary.QUERIES.name(), () -> engines.sum(ChildPool::lent));
             node.metrics().provide(SqlLibrary.PROCESSES.name(), () -> engines.sum(ChildPool::processes));
             node.metrics().provide(SqlLibrary.KILLED.name(), () -> engines.sum(ChildPool::killed));
@@ -96,8 +102,38 @@ public final class Engines implements NodeService {
         return parts;
     }
 
+    List<NodeId> knownHolders(String table) {
+        return holders.map(all -> all.of(table)).orElse(List.of());
+    }
+
     @Override
-    public void leave() {}
+    public void ready(DistributedRuntime runtime) {
+        tellSoon(_ -> true);
+    }
+
+    @Override
+    public void connectionsChanged(NodeId peer) {
+        tellSoon(peer::equals);
+    }
+
+    private void tellSoon(Predicate<NodeId> peers) {
+        holders.ifPresent(all -> Thread.ofVirtual().name("hypha-sql-tables").start(() -> all.tell(peers)));
+    }
+
+    @Override
+    public void received(PeerInfo from, byte[] message) {
+        holders.ifPresent(all -> all.received(from, message));
+    }
+
+    @Override
+    public boolean declareGone(NodeId other) {
+        return holders.filter(all -> all.forget(other)).isPresent();
+    }
+
+    @Override
+    public void leave() {
+        holders.ifPresent(all -> all.tell(_ -> true));
+    }
 
     @Override
     public void stop() {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a query asks of a worker about its files. Expected refusals are results, so that they keep their codes.
@@ -45,11 +46,17 @@ final class FileFunctions {
     /// @param denied why they may not read others that they have named
     /// @param absent the paths of those that are configured, but do not exist here
     /// @param workers all that this one knows, because a client that has just joined may know few
+    /// @param holders the workers that have had files of the tables that the query names
     record Listing(
             Map<String, Boolean> tables,
             Map<String, String> denied,
             Map<String, String> absent,
-            List<NodeId> workers) {}
+            List<NodeId> workers,
+            Map<String, List<NodeId>> holders) {
+        Listing {
+            holders = Objects.requireNonNullElse(holders, Map.of()); // the third release sends none
+        }
+    }
 
     /// @param kind the name of a `SqlException.Kind`, as a text because later releases may have more
     record Refusal(String kind, String reason) {
@@ -66,7 +73,12 @@ final class FileFunctions {
         }
     }
 
-    record Description(List<TableColumn> columns, List<String> notes, Optional<Refusal> refusal) {}
+    record Description(
+            List<TableColumn> columns, List<String> notes, Optional<Refusal> refusal, List<Long> fingerprints) {
+        Description {
+            fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
+        }
+    }
 
     /// The result of a fragment, as a Parquet file.
     ///
@@ -106,7 +118,10 @@ final class FileFunctions {
                 task.runtime().nodes().stream()
                         .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
                         .map(NodeInfo::id)
-                        .toList());
+                        .toList(),
+                wanted.stream()
+                        .distinct()
+                        .collect(Collectors.toMap(name -> name, Engines.of(task.runtime())::knownHolders)));
     }
 
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "columns", idempotent = true)
@@ -117,9 +132,13 @@ final class FileFunctions {
             borrowed.add(borrow(engines));
             return borrowed.getLast();
         })) {
-            return new Description(open.table().columns(), open.table().notes(), Optional.empty());
+            return new Description(
+                    open.table().columns(),
+                    open.table().notes(),
+                    Optional.empty(),
+                    open.table().fingerprints());
         } catch (SqlException e) {
-            return new Description(List.of(), List.of(), Refusal.of(e));
+            return new Description(List.of(), List.of(), Refusal.of(e), List.of());
         } finally {
             borrowed.forEach(Session::close);
         }
@@ -145,9 +164,16 @@ final class FileFunctions {
                 session.restrictTo(open.table().paths());
                 session.run("CREATE VIEW " + SqlText.name(table) + " AS "
                         + open.table()
-                                .select(columns.stream()
-                                        .map(TableColumn::column)
-                                        .toList()));
+                                .select(
+                                        columns.stream()
+                                                .map(TableColumn::column)
+                                                .toList(),
+                                        TaskContext.current()
+                                                .runtime()
+                                                .self()
+                                                .id()
+                                                .name(),
+                                        query::names));
                 return run(session, query.printed(session), engines.parts());
             }
         } catch (SqlException e) {

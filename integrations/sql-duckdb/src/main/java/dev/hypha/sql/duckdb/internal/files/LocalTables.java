@@ -100,11 +100,10 @@ public final class LocalTables {
             try (Lease earlier = latest(slot).orElse(null)) {
                 return keep(
                         slot,
-                        OpenTable.of(
-                                session, table, files, earlier == null ? List.of() : earlier.table.copies(), () -> {
-                                    made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
-                                    return made.getLast();
-                                }));
+                        OpenTable.of(session, table, files, earlier == null ? List.of() : earlier.table.texts(), () -> {
+                            made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
+                            return made.getLast();
+                        }));
             }
         } finally {
             slot.opening.unlock();
@@ -127,7 +126,7 @@ public final class LocalTables {
 
     private synchronized Optional<Lease> ifUnchanged(Slot slot, List<DataFile> files) {
         return Optional.ofNullable(slot.latest)
-                .filter(table -> table.files().equals(files))
+                .filter(table -> table.standsFor(files))
                 .map(Lease::new);
     }
 
@@ -148,10 +147,10 @@ public final class LocalTables {
     }
 
     private synchronized void count(OpenTable table, int change) {
-        for (TextCopy each : table.copies()) {
-            users.merge(each.parquet(), change, Integer::sum);
-            users.remove(each.parquet(), 0);
-            deleteIfUnused(each.parquet());
+        for (TextSource each : table.texts().stream().filter(TextSource::isOwn).toList()) {
+            users.merge(each.path(), change, Integer::sum);
+            users.remove(each.path(), 0);
+            deleteIfUnused(each.path());
         }
     }
 

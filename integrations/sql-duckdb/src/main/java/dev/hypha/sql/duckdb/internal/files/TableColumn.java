@@ -1,27 +1,21 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.sql.Column;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A column of a table of files.
 ///
 /// @param type empty if no row has a value
 /// @param guessed whether the type is neither declared nor from a Parquet file
-public record TableColumn(String name, String type, boolean guessed) {
+/// @param lacksOffset whether times without an offset were taken as UTC
+public record TableColumn(String name, String type, boolean guessed, boolean lacksOffset) {
     private static final Pattern WHOLE = Pattern.compile("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)");
     private static final Pattern NUMBER = Pattern.compile(WHOLE + "|FLOAT|DOUBLE|DECIMAL\\(\\d+,(\\d+)\\)");
     private static final Pattern TIME = Pattern.compile("DATE|TIMESTAMP[A-Z_ ]*");
 
-    /// Returns the columns of the union of some tables, by their names.
-    public static List<TableColumn> union(Stream<List<TableColumn>> tables) {
-        Map<String, TableColumn> all = new LinkedHashMap<>();
-        tables.flatMap(List::stream).forEach(each -> all.merge(each.key(), each, TableColumn::with));
-        return List.copyOf(all.values());
+    public TableColumn(String name, String type, boolean guessed) {
+        this(name, type, guessed, false);
     }
 
     String key() {
@@ -41,11 +35,9 @@ public record TableColumn(String name, String type, boolean guessed) {
         return NUMBER.matcher(type).matches();
     }
 
-    private TableColumn with(TableColumn other) {
-        return new TableColumn(name, common(type, other.type), guessed || other.guessed);
-    }
+    /// The type for the values of two columns, of which at least one was a text.
 
-    private static String common(String one, String other) {
+    static String common(String one, String other) {
         if (one.equals(other) || one.isEmpty() || other.isEmpty()) {
             return one.isEmpty() ? other : one;
         } else if (TIME.matcher(one).matches() && TIME.matcher(other).matches()) {

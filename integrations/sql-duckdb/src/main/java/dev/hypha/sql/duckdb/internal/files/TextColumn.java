@@ -5,8 +5,11 @@ import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.sql.duckdb.internal.process.SqlText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,37 +17,41 @@ import java.util.stream.Stream;
 ///
 /// @param parts one for each file that has it
 record TextColumn(List<FileColumn> parts) {
-    TableColumn describe(FileTable table) {
-        String name = parts.getFirst().name();
+    /// Groups columns by their names in lower case.
+    static Map<String, TextColumn> byName(Stream<FileColumn> columns) {
+        Map<String, TextColumn> all = new LinkedHashMap<>();
+        columns.forEach(each -> all.computeIfAbsent(
+                        each.name().toLowerCase(Locale.ROOT), _ -> new TextColumn(new ArrayList<>()))
+                .parts
+                .add(each));
+        return all;
+    }
+
+    static TableColumn describe(FileColumn column, FileTable table) {
         return table.columns().stream()
-                .filter(declared -> declared.name().equalsIgnoreCase(name))
-                .map(declared -> new TableColumn(name, declared.type(), false))
+                .filter(declared -> declared.name().equalsIgnoreCase(column.name()))
+                .map(declared -> new TableColumn(column.name(), declared.type(), false))
                 .findAny()
                 .orElseGet(() -> new TableColumn(
-                        name,
-                        Stream.of(Kind.values())
-                                .filter(this::allAre)
-                                .findFirst()
-                                .orElse(Kind.TEXT)
-                                .type(),
-                        true));
+                        column.name(), column.type(), true, column.lacksOffset() && column.is(Kind.TIME)));
+    }
+
+    /// Warns of numbers that could be read in another way.
+    Optional<String> doubt() {
+        return parts.stream()
+                .filter(each -> !each.doubt().isEmpty())
+                .findFirst()
+                .map(each -> "the column " + each.name() + " of " + each.file() + " " + each.doubt());
     }
 
     /// Warns of a column that a user would take for numbers or dates, but that sorts and compares as texts.
     Optional<String> whyText(FileTable table) {
-        TableColumn column = describe(table);
         return parts.stream()
-                .filter(each -> column.guessed()
-                        && column.type().equals("VARCHAR")
-                        && !each.oddValue().isEmpty())
+                .filter(each ->
+                        !each.oddValue().isEmpty() && describe(each, table).guessed())
                 .findFirst()
-                .map(each -> "the column " + column.name() + " compares as text, because in " + each.file() + " "
-                        + each.oddValue()
-                        + "; correct that, convert it with try_cast or strptime, or declare it as varchar");
-    }
-
-    private boolean allAre(Kind kind) {
-        return parts.stream().allMatch(each -> (each.kinds() & kind.bit()) != 0);
+                .map(each -> "the column " + each.name() + " compares as text, because in " + each.file() + " "
+                        + each.oddValue() + "; declare its type, or varchar if that is meant");
     }
 
     /// Returns the expression for its values. One that does not fit the type ends the query with its file and line.
@@ -54,10 +61,12 @@ record TextColumn(List<FileColumn> parts) {
             return text;
         }
         boolean isNumber = TableColumn.isNumber(type);
-        String plain = isNumber && !allAre(Kind.HUGE)
+        String plain = isNumber
+                        && !parts.stream()
+                                .allMatch(each -> each.is(Kind.HUGE) || (each.isBare() && each.is(Kind.NUMBER)))
                 ? bySign("replace(" + text + ", ',', '')", "replace(replace(" + text + ", '.', ''), ',', '.')")
                 : text;
-        if (Stream.of(Kind.values()).anyMatch(kind -> kind.type().equals(type) && allAre(kind))) {
+        if (parts.stream().allMatch(each -> each.fits(type))) {
             return "CAST(nullif(" + plain + ", '') AS " + type + ")";
         }
         String value = "TRY_CAST(" + plain + " AS " + type + ")";
@@ -68,12 +77,19 @@ record TextColumn(List<FileColumn> parts) {
                     + bySign(SqlText.literal(FileColumn.WITH_POINT), SqlText.literal(FileColumn.WITH_COMMA)) + ")"
                     + (TableColumn.isWhole(type) ? " AND regexp_full_match(" + plain + ", '[-+]?[0-9]+(\\.0*)?')" : "");
         }
+        boolean isTime = type.equals("DATE") || type.startsWith("TIMESTAMP");
+        if (isTime) { // a cast would read 14/03/26 as the year 14
+            fits += " AND NOT regexp_matches(" + text + ", '^\\s*[0-9]{1,2}[^0-9]')";
+        }
         String complaint =
-                "concat('" + SqlException.Kind.FILE.code() + " line ', " + TextCopy.LINE + ", ' of ', " + TextCopy.FILE
+                "concat('" + SqlException.Kind.FILE.code() + " ', coalesce('line ' || " + TextSource.LINE
+                        + ", 'a line'), ' of ', " + TextSource.FILE
                         + ", "
                         + SqlText.literal(" cannot be read: the column "
                                 + parts.getFirst().name() + " has '") + ", left(" + text + ", 80), "
-                        + SqlText.literal("', which is no " + type + "; correct it, or declare another type") + ")";
+                        + SqlText.literal("', which is no " + type + "; correct it, set the option '"
+                                + (isTime ? "time-pattern" : "null") + "', or declare another type")
+                        + ")";
         return "CASE WHEN nullif(" + text + ", '') IS NULL THEN NULL WHEN " + fits + " THEN " + value + " ELSE error("
                 + complaint + ") END";
     }
@@ -86,7 +102,7 @@ record TextColumn(List<FileColumn> parts) {
         if (files.isEmpty() || files.size() == parts.size()) {
             return files.isEmpty() ? withPoint : withComma;
         }
-        return "CASE WHEN " + TextCopy.FILE + " IN " + SqlText.list(files) + " THEN " + withComma + " ELSE " + withPoint
-                + " END";
+        return "CASE WHEN " + TextSource.FILE + " IN " + SqlText.list(files) + " THEN " + withComma + " ELSE "
+                + withPoint + " END";
     }
 }

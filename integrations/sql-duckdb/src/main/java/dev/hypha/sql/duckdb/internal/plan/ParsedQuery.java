@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.spi.internal.Spelling;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.process.Session;
@@ -43,6 +44,9 @@ public final class ParsedQuery {
     /// @param select the query or subquery
     record Reference(String table, JsonNode node, ObjectNode select) {
         String alias() {
+            if (Trees.is(node, "SUBQUERY") && !Trees.has(node, "alias")) {
+                return "unnamed_subquery";
+            }
             return Trees.key(node.path(Trees.has(node, "alias") ? "alias" : "table_name"));
         }
     }
@@ -172,6 +176,36 @@ public final class ParsedQuery {
                 .orElse("there are " + String.join(", ", known));
         return SqlException.Kind.WRONG.because(
                 "there is no table " + node.path("table_name").asText() + addition + "; " + hint + place(node));
+    }
+
+    /// Whether it has a column's name.
+    public boolean names(String column) {
+        return Trees.all(tree).anyMatch(node -> namesIn(node).contains(Trees.key(column)));
+    }
+
+    /// Whether it has `AT TIME ZONE`.
+    public boolean convertsZones() {
+        return Trees.all(tree)
+                .anyMatch(node -> node.path("function_name").asText().equalsIgnoreCase("timezone"));
+    }
+
+    /// Whether it has `column[1]`, or `column.field` without a cast.
+    public boolean takesPartOf(String column) {
+        Set<JsonNode> cast = Trees.all(tree)
+                .filter(node -> Trees.isOfClass(node, "CAST"))
+                .map(node -> node.path("child"))
+                .collect(Collectors.toSet());
+        String key = Trees.key(column);
+        return Trees.all(tree)
+                .anyMatch(node -> Trees.is(node, "ARRAY_EXTRACT")
+                        ? namesIn(node.path("children").path(0)).contains(key)
+                        : namesIn(node).contains(key)
+                                && !namesIn(node).getLast().equals(key)
+                                && !cast.contains(node));
+    }
+
+    private static List<String> namesIn(JsonNode expression) {
+        return Iterables.stream(expression.path("column_names")).map(Trees::key).toList();
     }
 
     /// Whether it only asks for the columns of a query or a table.

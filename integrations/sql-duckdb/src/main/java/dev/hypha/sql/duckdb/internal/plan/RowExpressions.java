@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,15 @@ final class RowExpressions {
 
     ParsedQuery.Reference reference() {
         return reference;
+    }
+
+    Collection<Column> columns() {
+        return columns.values();
+    }
+
+    /// The same rows at another place, which has only some of their columns.
+    RowExpressions at(ParsedQuery.Reference place, List<Column> passed) {
+        return new RowExpressions(place, passed, functions);
     }
 
     FunctionKind kindOf(JsonNode call) {
@@ -121,7 +131,7 @@ final class RowExpressions {
     }
 
     @SuppressWarnings("ReferenceEquality") // a table can stand twice in a query
-    private static boolean isSame(JsonNode one, JsonNode other) {
+    static boolean isSame(JsonNode one, JsonNode other) {
         return one == other;
     }
 

@@ -20,10 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Divides a query between the nodes and the process in which it began. The session must have each table, at least
-/// without rows.
 ///
 /// A table becomes a view of the columns and rows that the query may need, and the query stays as it was written. Only
-/// aggregates change its text.
 public final class Splitter {
     /// Parquet rounds a `HUGEINT` to a double, and changes or refuses the others.
     private static final Pattern NOT_IN_PARQUET =
@@ -148,13 +146,16 @@ public final class Splitter {
 
     private List<Column> used(List<RowExpressions> uses, List<Column> columns) {
         return UsedColumns.of(
-                query.tree(), uses.stream().map(RowExpressions::reference).toList(), columns);
+                query.tree(),
+                uses.stream().flatMap(new OuterQueries(query)::lastReaders).toList(),
+                columns);
     }
 
     /// A row is needed if any place in the query may need it.
     private Optional<JsonNode> filter(String table, List<RowExpressions> uses) {
-        List<JsonNode> filters =
-                uses.stream().flatMap(each -> each.filter().stream()).toList();
+        List<JsonNode> filters = uses.stream()
+                .flatMap(each -> new OuterQueries(query).filter(each).stream())
+                .toList();
         return filters.size() < uses.size() || query.isAlsoOwnName(table)
                 ? Optional.empty()
                 : Trees.joined("OR", filters.stream().distinct().toList());

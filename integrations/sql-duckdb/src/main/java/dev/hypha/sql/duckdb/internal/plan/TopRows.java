@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hypha.spi.internal.Iterables;
 import dev.hypha.sql.duckdb.internal.plan.Dialect.FunctionKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,15 +10,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Lets each node send only its first rows, if a query sorts and limits the rows of one table.
+/// Lets each node send only its first rows, if a query sorts and limits the rows of one table, or drops equal ones.
 final class TopRows {
     private TopRows() {}
 
-    /// Returns the `ORDER BY` and `LIMIT` for the nodes; none unless the query has exactly this shape.
+    /// Returns the `DISTINCT`, or the `ORDER BY` and `LIMIT`, for the nodes; none unless the query has exactly this
+    /// shape.
     static List<JsonNode> modifiers(ParsedQuery query, RowExpressions rows) {
         JsonNode select = rows.reference().select();
         if (rows.wholeCondition().isEmpty() || !hasOneResultForEachRow(select, rows)) {
             return List.of();
+        }
+        JsonNode first = select.path("modifiers").path(0);
+        if (Trees.is(first, "DISTINCT_MODIFIER")) {
+            SelectItems items = new SelectItems(select.path("select_list"));
+            List<JsonNode> selected =
+                    Iterables.stream(items.items()).map(Trees::meaning).toList();
+            // An order by other columns decides which row of a value counts.
+            boolean isOrderedByItems = Iterables.stream(
+                            select.path("modifiers").path(1).path("orders"))
+                    .allMatch(each -> meant(each.path("expression"), items)
+                            .map(Trees::meaning)
+                            .filter(selected::contains)
+                            .isPresent());
+            return distinct(first, items.items(), rows).filter(_ -> isOrderedByItems).stream()
+                    .toList();
         }
         List<JsonNode> modifiers = new ArrayList<>();
         for (JsonNode each : select.path("modifiers")) {
@@ -32,7 +49,20 @@ final class TopRows {
         return !modifiers.isEmpty() && Trees.is(modifiers.getLast(), "LIMIT_MODIFIER") ? modifiers : List.of();
     }
 
-    private static boolean hasOneResultForEachRow(JsonNode select, RowExpressions rows) {
+    /// One row for each value is enough, and it has the columns that the query's own condition needs.
+    private static Optional<JsonNode> distinct(JsonNode modifier, JsonNode items, RowExpressions rows) {
+        List<JsonNode> keys = Iterables.stream(items)
+                .flatMap(each -> rows.forNode(each).stream())
+                .filter(it -> Trees.all(it).anyMatch(node -> node.has("column_names")))
+                .toList();
+        ObjectNode copy = modifier.deepCopy();
+        copy.putArray("distinct_on_targets").addAll(keys);
+        return keys.size() < items.size() || Trees.has(modifier, "distinct_on_targets")
+                ? Optional.empty()
+                : Optional.of(copy);
+    }
+
+    static boolean hasOneResultForEachRow(JsonNode select, RowExpressions rows) {
         return Stream.of("group_expressions", "group_sets", "having", "qualify")
                         .noneMatch(field -> Trees.has(select, field))
                 && select.path("aggregate_handling").asText().equals("STANDARD_HANDLING")

@@ -6,7 +6,7 @@ import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.RowReceiver;
 import dev.hypha.sql.SqlException;
-import dev.hypha.sql.duckdb.internal.child.FileColumn;
+import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
 import dev.hypha.sql.internal.Deadline;
@@ -33,10 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A child with a new database, lent to one query. While it waits for the child, it watches the deadline and the
-/// budgets. Not thread safe.
 ///
 /// A child that is still working when its session closes is killed. DuckDB could be asked to stop, but some of its
-/// functions run on for seconds.
 public final class Session implements AutoCloseable {
     private static final long DISK_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -127,16 +125,35 @@ public final class Session implements AutoCloseable {
     }
 
     /// Copies the text files of a table to one file of clean rows, and returns the columns of each.
-    public List<FileColumn> clean(FileTable table, List<Path> files, Path target) throws InterruptedException {
-        List<FileColumn> columns = new ArrayList<>();
+    public List<FileContent> clean(FileTable table, List<Path> files, Path target) throws InterruptedException {
+        return read(Kind.CLEAN, table, files, target);
+    }
+
+    /// Finds the columns of a text file, if DuckDB can read it as it is.
+    ///
+    /// @param content the file, or a copy of it
+    public Optional<FileContent> scan(FileTable table, Path file, Path content) throws InterruptedException {
+        return read(Kind.SCAN, table, List.of(file), content).stream().findAny();
+    }
+
+    /// The most memory that the child may use.
+    public long memoryBytes() {
+        return settings.memoryBytes();
+    }
+
+    private List<FileContent> read(Kind kind, FileTable table, List<Path> files, Path target)
+            throws InterruptedException {
+        List<FileContent> columns = new ArrayList<>();
         List<Object> request = List.of(
                 files.stream().map(Path::toString).toList(),
                 table.options().entrySet().stream()
                         .flatMap(each -> Stream.of(each.getKey(), each.getValue()))
                         .toList(),
-                table.columns().stream().map(Column::name).toList(),
+                table.columns().stream()
+                        .flatMap(each -> Stream.of(each.name(), each.type()))
+                        .toList(),
                 target.toString());
-        boolean unusedTruncated = exchange(Kind.CLEAN, request, _ -> "", row -> columns.add(FileColumn.of(row)));
+        boolean unusedTruncated = exchange(kind, request, _ -> "", row -> columns.add(FileContent.of(row)));
         return columns;
     }
 
@@ -160,7 +177,10 @@ public final class Session implements AutoCloseable {
                     }
                 }
                 case PROGRESS ->
-                    progress.accept(kind == Kind.CLEAN ? latest : new Progress(frame.number(0), 100, "computing"));
+                    progress.accept(
+                            kind == Kind.CLEAN || kind == Kind.SCAN
+                                    ? latest
+                                    : new Progress(frame.number(0), 100, "computing"));
                 case DONE -> {
                     working = false;
                     return Objects.equals(frame.parts().getFirst(), true);

@@ -2,9 +2,11 @@ package dev.hypha.stream.internal.files.values;
 
 import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.internal.data.UnitlessTimes;
+import dev.hypha.text.internal.TimePattern;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -46,18 +48,8 @@ final class Times {
     Times(EventFormat format) {
         unit = format.timeUnit();
         hasUnit = format.hasTimeUnit();
-        pattern = format.timePattern().map(Times::formatter);
+        pattern = format.timePattern().map(TimePattern::of);
         zone = format.timeZone();
-    }
-
-    /// A formatter that refuses the 30th of February, and needs no era for `yyyy`.
-    private static DateTimeFormatter formatter(String pattern) {
-        return new DateTimeFormatterBuilder()
-                .parseCaseInsensitive()
-                .appendPattern(pattern)
-                .parseDefaulting(ChronoField.ERA, 1)
-                .toFormatter(Locale.ENGLISH)
-                .withResolverStyle(ResolverStyle.STRICT);
     }
 
     /// Reads a number since 1970.
@@ -96,6 +88,13 @@ final class Times {
     }
 
     private ZonedDateTime inZone(TemporalAccessor parsed) {
+        if (zone.isPresent()
+                && parsed.query(TemporalQueries.localTime()) == null
+                && !parsed.isSupported(ChronoField.HOUR_OF_AMPM)
+                && !parsed.isSupported(ChronoField.MINUTE_OF_HOUR)
+                && parsed.query(TemporalQueries.zone()) == null) {
+            return LocalDate.from(parsed).atStartOfDay(zone.get());
+        }
         return zone.isEmpty() || parsed.query(TemporalQueries.zone()) != null
                 ? ZonedDateTime.from(parsed)
                 : LocalDateTime.from(parsed).atZone(zone.get());

@@ -1,0 +1,130 @@
+package dev.hypha.sql.duckdb.internal.child;
+
+import dev.hypha.sql.SqlException;
+import dev.hypha.text.Quotes;
+import dev.hypha.text.Separator;
+import dev.hypha.text.TextFormat;
+import dev.hypha.text.TextRows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds the separator and the names of a table, whose cells may all be texts.
+final class CsvLayout {
+    private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][-+0-9.,:TZeE ]*");
+
+    private static final Pattern TOTALS = Pattern.compile("(?i)((grand )?totals?|sum(me)?|gesamt(summe|ergebnis)?):?");
+
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
+    private CsvLayout() {}
+
+    static TextRows open(TextFile file) throws IOException {
+        Quotes quotes = file.options.quotes();
+        return TextRows.open(
+                file.path,
+                withHeader(
+                        file.path,
+                        withSeparator(file.path, file.options.format(), quotes),
+                        quotes,
+                        List.copyOf(file.declared.keySet())),
+                quotes);
+    }
+
+    /// @param rows at their first row, if there is one
+    static List<String> names(TextFile file, TextRows rows) {
+        List<String> header = rows.header();
+        if (header.stream().anyMatch(name -> name.contains("\uFFFD"))) {
+            throw SqlException.Kind.FILE.because("the header of " + file.path + " is not in UTF-8: " + header
+                    + "; set the file's encoding with the option 'encoding', such as windows-1252");
+        }
+        if (rows.titles() > 0) {
+            file.notes.add("above the header of " + file.path
+                    + (rows.titles() == 1 ? ", the first row is" : ", the first " + rows.titles() + " rows are")
+                    + " left out as a title; the option 'skip' says so without this note");
+        }
+        if (header.isEmpty() && file.declared.isEmpty() && rows.line() > 0) {
+            file.notes.add(
+                    file.path
+                            + " seems to have no header, so its columns are column1, column2 and so on; declare them, or set the option header=yes");
+        }
+        return header.isEmpty()
+                ? unique(List.copyOf(file.declared.keySet()), rows.line() > 0 ? rows.size() : 0)
+                : unique(header.stream().map(file::nameOf).toList(), header.size());
+    }
+
+    static void noteLastRow(TextFile file, long line, String firstCell, boolean lacksLineEnd) throws IOException {
+        if (TOTALS.matcher(firstCell).matches()) {
+            file.notes.add("line " + line + " of " + file.path
+                    + " looks like a row of totals, and counts like any other; leave it out by a condition");
+        }
+        if (lacksLineEnd
+                && Files.getLastModifiedTime(file.path)
+                        .toInstant()
+                        .isAfter(Instant.now().minus(RECENT))) {
+            file.notes.add(
+                    "line " + line + " of " + file.path
+                            + " has no line end, and counts; if the file is still being written, set the option unfinished=skip");
+        }
+    }
+
+    /// A CSV file with one column has no separator, and the blanks in it belong to its texts.
+    private static TextFormat withSeparator(Path file, TextFormat format, Quotes quotes) throws IOException {
+        if (format.separator().isPresent() || !file.getFileName().toString().matches("(?i).*\\.[ct]sv(\\.\\w{2,3})?")) {
+            return format;
+        }
+        try (TextRows rows = TextRows.open(file, format, quotes)) {
+            if (!rows.separator().equals(Separator.BLANKS)) {
+                return format;
+            }
+            // Few or ragged rows show no separator either; the first line may, and the ragged one is then named.
+            return format.with(
+                    "separator",
+                    Stream.of("\t", ";", "|")
+                            .filter(rows.opening()::contains)
+                            .findFirst()
+                            .orElse(","));
+        }
+    }
+
+    /// `TextRows` knows a header only by the numbers below it. Tables often have none, but nearly all have a
+    /// header.
+    private static TextFormat withHeader(Path file, TextFormat format, Quotes quotes, List<String> declared)
+            throws IOException {
+        if (format.header().isPresent()) {
+            return format;
+        }
+        TextFormat with = format.with("header", "yes");
+        try (TextRows rows = TextRows.open(file, with, quotes)) {
+            List<String> first = rows.header();
+            boolean isHeader = first.stream().anyMatch(name -> declared.stream().anyMatch(name::equalsIgnoreCase))
+                    || (declared.size() != first.size() && first.stream().noneMatch(NUMBER.asMatchPredicate()));
+            return isHeader ? with : format;
+        }
+    }
+
+    private static List<String> unique(List<String> names, int width) {
+        List<String> unique = new ArrayList<>();
+        Set<String> taken = new HashSet<>();
+        for (int each = 0; each < width; each++) {
+            String wanted = each < names.size() && !names.get(each).isBlank()
+                    ? names.get(each).strip()
+                    : "column" + (each + 1);
+            String name = wanted;
+            for (int copy = 2; !taken.add(name.toLowerCase(Locale.ROOT)); copy++) {
+                name = wanted + "_" + copy;
+            }
+            unique.add(name);
+        }
+        return unique;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.hypha.sql.duckdb.internal.child;
+
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What the child has found in one text file.
+///
+/// @param losses the notes on rows that are left out
+/// @param notes what else its reader must know
+/// @param rowBytes at least the size of its longest clean row; for a plain file, an estimate
+/// @param csvOptions how DuckDB reads it, if it is plain CSV; otherwise empty
+public record FileContent(
+        List<FileColumn> columns, List<String> losses, List<String> notes, long rowBytes, String csvOptions) {
+    List<Object> asRow() {
+        return List.of(columns.stream().map(FileColumn::asRow).toList(), notes, rowBytes, csvOptions, losses);
+    }
+
+    /// Reads what the child has sent.
+    public static FileContent of(List<@Nullable Object> row) {
+        return new FileContent(
+                list(row.get(0)).stream().map(each -> FileColumn.of(list(each))).toList(),
+                list(row.get(4)).stream().map(Object::toString).toList(),
+                list(row.get(1)).stream().map(Object::toString).toList(),
+                (Long) Objects.requireNonNull(row.get(2)),
+                String.valueOf(row.get(3)));
+    }
+
+    private static List<?> list(@Nullable Object value) {
+        return (List<?>) Objects.requireNonNull(value);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.hypha.sql.duckdb.internal.child;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.text.TextException;
+import dev.hypha.text.TextRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// CSV is plain if its rows have one width and one line end, and no blanks around their cells.
+final class PlainCsv extends PlainScan {
+    private final char separator;
+    private final boolean hasReturns;
+    private final byte[] lastName;
+    private final byte[][] nulls;
+    private final TypeGuess[] guesses;
+    private int linesWithin;
+    private int lastRow = -1;
+    private long lastLine;
+    private String lastFirstCell = "";
+
+    private PlainCsv(TextFile file, TextRows rows, boolean hasReturns) {
+        this.separator = rows.separator().sign();
+        this.hasReturns = hasReturns;
+        lastName = (rows.header().isEmpty() ? "" : rows.header().getLast()).getBytes(UTF_8);
+        nulls = file.options.nulls().stream().map(each -> each.getBytes(UTF_8)).toArray(byte[][]::new);
+        guesses = Stream.generate(TypeGuess::new).limit(file.fields.size()).toArray(TypeGuess[]::new);
+    }
+
+    /// @param content the file, or a copy of it
+    /// @param firstLine with its line end
+    static Optional<FileContent> scan(TextFile file, Path content, String firstLine) throws IOException {
+        try (TextRows rows = CsvLayout.open(file)) {
+            boolean hasHeader = !rows.header().isEmpty();
+            if (!rows.next()
+                    || rows.line() != (hasHeader ? 2 : 1)
+                    || rows.size() < 2
+                    || rows.size() > TextFile.COLUMNS_MAX
+                    || ",;|\t".indexOf(rows.separator().sign()) < 0
+                    || (hasHeader
+                            ? rows.header().stream().skip(1).anyMatch(String::isBlank)
+                            : firstLine.startsWith("\uFEFF"))
+                    || firstLine.strip().contains("\r")
+                    || firstLine.contains("\" ")
+                    || firstLine.contains(" \"")) {
+                return Optional.empty();
+            }
+            CsvLayout.names(file, rows).forEach(name -> file.add("c" + file.fields.size(), name));
+            boolean hasReturns = firstLine.endsWith("\r\n");
+            List<PlainCsv> ranges = of(content, hasHeader, () -> new PlainCsv(file, rows, hasReturns));
+            merge(ranges, file, hasHeader ? 1 : 0);
+            if (ranges.isEmpty()
+                    || (hasHeader
+                            && rows.header().getFirst().isBlank()
+                            && file.fields.getFirst().guess().isEmpty())) {
+                return Optional.empty();
+            }
+            return Optional.of(file.content(
+                    rows.separator().sign(),
+                    file.options.format().decimal(),
+                    rowBytes(
+                            content,
+                            ranges.stream().mapToLong(each -> each.lines).sum()),
+                    "header = " + hasHeader + ", delim = '" + rows.separator().sign() + "', new_line = '"
+                            + (hasReturns ? "\\r\\n" : "\\n") + "'"));
+        } catch (TextException e) {
+            return Optional.empty(); // the other reader names the line, or skips it
+        }
+    }
+
+    private static void merge(List<PlainCsv> ranges, TextFile file, long headerLines) throws IOException {
+        long lines = headerLines;
+        List<PlainCsv> filled = ranges.stream().filter(each -> each.lines > 0).toList();
+        for (PlainCsv range : filled) {
+            for (int each = 0; each < range.guesses.length; each++) {
+                file.fields.get(each).guess().addAll(range.guesses[each], lines);
+            }
+            if (range.equals(filled.getLast())) {
+                CsvLayout.noteLastRow(file, lines + range.lastLine, range.lastFirstCell, range.lacksLineEnd);
+            }
+            lines += range.lines;
+        }
+    }
+
+    @Override
+    int row(int from) {
+        if (bytes[from] == '\n' || bytes[from] == '\r') {
+            return afterLineEnd(from);
+        }
+        linesWithin = 0;
+        int at = from - 1;
+        int begin = from;
+        for (int field = 0; field < guesses.length; field++) {
+            if (field > 0 && bytes[at] != separator) {
+                return NOT_PLAIN;
+            }
+            begin = at + 1;
+            at = bytes[begin] == '"' ? quoted(guesses[field], begin + 1) : bare(guesses[field], begin);
+            if (at < 0) {
+                return at;
+            }
+        }
+        int quote = bytes[begin] == '"' ? 1 : 0;
+        boolean mayRepeatHeader =
+                at - begin - 2 * quote == lastName.length && lastName.length > 0 && has(begin + quote, lastName);
+        if (mayRepeatHeader || at - from < guesses.length) {
+            return NOT_PLAIN;
+        }
+        lastRow = from;
+        lastLine = lines + 1;
+        lines += linesWithin;
+        return afterLineEnd(at);
+    }
+
+    private int afterLineEnd(int at) {
+        if (lacksLineEnd && at + 2 >= limit) {
+            return at + 1 == limit ? limit : NOT_PLAIN;
+        }
+        int end = hasReturns && bytes[at] == '\r' ? at + 1 : at;
+        return bytes[end] == '\n' && (end > at) == hasReturns ? end + 1 : NOT_PLAIN;
+    }
+
+    private int bare(TypeGuess guess, int from) {
+        int end = Bytes.find(bytes, from, separator);
+        if (end == from) {
+            return end;
+        }
+        if (bytes[from] == ' ' || bytes[end - 1] == ' ') {
+            return NOT_PLAIN;
+        }
+        for (byte[] word : nulls) {
+            if (word.length == end - from && has(from, word)) {
+                return end;
+            }
+        }
+        add(guess, from, end);
+        return end;
+    }
+
+    private int quoted(TypeGuess guess, int from) {
+        for (int at = from; at < limit; at++) {
+            at = Bytes.find(bytes, at, '"');
+            if (bytes[at] != '"') {
+                linesWithin += bytes[at] == '\n' || (bytes[at] == '\r' && bytes[at + 1] != '\n') ? 1 : 0;
+            } else if (bytes[++at] != '"') {
+                add(guess, from, at - 1);
+                return at;
+            }
+        }
+        return MORE;
+    }
+
+    private void add(TypeGuess guess, int from, int to) {
+        if (!guess.isSettled() && (from == to || !guess.knows(Forms.of(bytes, from, to)))) {
+            guess.addField(text(from, to).replace("\"\"", "\""), lines + 1);
+        }
+    }
+
+    @Override
+    void endBuffer() {
+        if (lastRow >= 0) {
+            lastFirstCell = text(lastRow, Bytes.find(bytes, lastRow, separator));
+        }
+        lastRow = -1;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.hypha.sql.internal;
+
+import dev.hypha.text.Quotes;
+import dev.hypha.text.TextFormat;
+import dev.hypha.text.internal.TimePattern;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The options of a table's text files. `docs/sql.md` describes them.
+public record TextOptions(
+        TextFormat format,
+        Quotes quotes,
+        List<String> nulls,
+        Optional<DateTimeFormatter> timePattern,
+        Map<String, String> renamed,
+        boolean skipsBroken,
+        boolean skipsUnfinished,
+        boolean hasPathColumns,
+        boolean hasOrigin) {
+    private static final List<String> OWN =
+            List.of("broken", "null", "origin", "path-columns", "quotes", "rename", "time-pattern", "unfinished");
+
+    /// @throws IllegalArgumentException with the option that is wrong
+    public static TextOptions of(Map<String, String> given) {
+        TextFormat format = TextFormat.OPEN;
+        for (String name : given.keySet()) {
+            TextFormat before = format;
+            if (TextFormat.OPTIONS.contains(name)) {
+                format = read(given, name, value -> before.with(name, value)).orElseThrow();
+            } else if (!OWN.contains(name)) {
+                throw new IllegalArgumentException("the option '" + name + "' is unknown; the options are "
+                        + Stream.concat(TextFormat.OPTIONS.stream(), OWN.stream())
+                                .sorted()
+                                .toList());
+            }
+        }
+        return new TextOptions(
+                format,
+                Quotes.values()[choice(given, "quotes", "doubled", "backslash", "none")],
+                read(given, "null", words -> List.of(words.split("\\|", -1))).orElse(List.of()),
+                read(given, "time-pattern", TextOptions::pattern),
+                read(given, "rename", TextOptions::names).orElse(Map.of()),
+                choice(given, "broken", "fail", "skip") > 0,
+                choice(given, "unfinished", "read", "skip") > 0,
+                flag(given, "path-columns"),
+                flag(given, "origin"));
+    }
+
+    private static <T> Optional<T> read(Map<String, String> given, String name, Function<String, T> reader) {
+        try {
+            return Optional.ofNullable(given.get(name)).map(reader);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the option '" + name + "' " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean flag(Map<String, String> given, String name) {
+        return choice(given, name, "no", "yes", "false", "true") % 2 == 1;
+    }
+
+    /// Returns the place of the word; the first is the default.
+    private static int choice(Map<String, String> given, String name, String... words) {
+        int place = List.of(words).indexOf(given.getOrDefault(name, words[0]).toLowerCase(Locale.ROOT));
+        if (place < 0) {
+            throw new IllegalArgumentException(
+                    "the option '" + name + "' is one of " + List.of(words) + ", was '" + given.get(name) + "'");
+        }
+        return place;
+    }
+
+    private static DateTimeFormatter pattern(String text) {
+        try {
+            return TimePattern.of(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("is a pattern such as dd/MM/yyyy, was '" + text + "'", e);
+        }
+    }
+
+    private static Map<String, String> names(String text) {
+        Map<String, String> names = new HashMap<>();
+        for (String each : text.split("\\|", -1)) {
+            String[] pair = each.split(":", -1);
+            if (pair.length != 2 || pair[1].isBlank()) {
+                throw new IllegalArgumentException("looks like E:event_time|T:trade_time, was '" + text + "'");
+            }
+            names.put(pair[0], pair[1]);
+        }
+        return names;
+    }
+}
