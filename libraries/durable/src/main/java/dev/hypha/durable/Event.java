@@ -1,6 +1,5 @@
 package dev.hypha.durable;
 
-import dev.hypha.durable.internal.data.Names;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -19,10 +18,10 @@ public record Event(Kind kind, String name) {
         STEP
     }
 
-    /// Checks the name.
+    /// Refuses nulls.
     public Event {
         Objects.requireNonNull(kind, "kind");
-        var _ = Names.text("the name of an event", name);
+        Objects.requireNonNull(name, "name");
     }
 
     /// The arrival of a signal.

@@ -50,8 +50,8 @@ class ArchitectureTest {
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb
 
-            # Tests move the clock of durable calls.
-            durable.internal.TestClock: testkit-cluster
+            # The clock of tests, the health of the store, and its schema.
+            durable.internal.DurableHooks: testkit-cluster spring-boot-starter cli
 
             # Backups of registers are commands, and no API.
             coordination.internal.backup: cli

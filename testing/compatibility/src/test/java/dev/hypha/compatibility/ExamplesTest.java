@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The `java` blocks in documents and doc comments compile with the current code.
 ///
 /// An example with imports is a whole file. Other examples can use every public package, and the names in
-/// `src/test/programs/examples`. Three dots represent omitted code: on a separate line, or as the body `{ ... }`.
 class ExamplesTest {
     private static final Path ROOT = Checkout.root();
     private static final Path SURROUNDINGS = Path.of("src", "test", "programs", "examples", "Surroundings.java");
@@ -156,7 +155,7 @@ class ExamplesTest {
             return false; // it needs Spring, so the starter's GuideTest compiles it
         } else if (path.equals("docs/tutorial.md")) {
             return false; // TutorialTest runs it
-        } else if (path.equals("docs/durable.md")) {
+        } else if (path.equals("docs/durable.md") || path.equals("docs/workflows.md")) {
             return false; // that library's GuideTest runs its examples
         }
         return path.matches("[^/]+\\.md|docs/.*\\.md|(?!.*target/).*src/main/java/.*\\.java");

@@ -1,7 +1,7 @@
 package dev.hypha.cli.internal.durable;
 
 import dev.hypha.cli.internal.support.Help;
-import dev.hypha.durable.internal.store.Schema;
+import dev.hypha.durable.internal.DurableHooks;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class DurableSchemaCommand extends Help implements Runnable {
         Objects.requireNonNull(spec)
                 .commandLine()
                 .getOut()
-                .append(Schema.script(roles))
+                .append(DurableHooks.schema(roles))
                 .flush();
     }
 }

@@ -5,7 +5,7 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.durable.Cron;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableSchedule;
-import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.DurableHooks;
 import dev.hypha.spi.internal.Durations;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -71,7 +71,7 @@ record DeclaredSchedule(String name, Optional<Cron> cron, Call<?> call) {
             }
             Duration retryFor = Durations.parse(resolve.apply(given.retryFor()));
             return new DeclaredSchedule(
-                    Names.word("its name", resolve.apply(given.name())),
+                    DurableHooks.scheduleName(resolve.apply(given.name())),
                     cron.equals("-")
                             ? Optional.empty()
                             : Optional.of(

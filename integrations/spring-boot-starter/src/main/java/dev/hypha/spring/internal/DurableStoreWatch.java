@@ -2,7 +2,7 @@ package dev.hypha.spring.internal;
 
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableException;
-import dev.hypha.durable.internal.DurableService;
+import dev.hypha.durable.internal.DurableHooks;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.OnceLog;
 import dev.hypha.spring.HyphaRuntime;
@@ -45,8 +45,7 @@ final class DurableStoreWatch {
 
     private Duration look() {
         // An application with another kind of database may have the library, and never use it.
-        Optional<DurableException> problem = DurableService.of(runtime)
-                .storeProblem()
+        Optional<DurableException> problem = DurableHooks.storeProblem(runtime)
                 .filter(it -> !String.valueOf(it.getMessage()).contains("cannot be stored in"));
         runtime.reportStore(
                 problem.map(it -> new ManagedRuntime.StoreProblem(String.valueOf(it.getMessage()), isOfSetUp(it))));

@@ -1,7 +1,7 @@
 package dev.hypha.spring.internal;
 
 import dev.hypha.TaskContext;
-import dev.hypha.core.internal.hosting.InterruptibleCall;
+import dev.hypha.core.internal.bridge.InterruptibleCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
@@ -11,7 +11,6 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /// Turns the commit of a transaction into a rollback if its call was asked to stop meanwhile. It throws to do so:
-/// after `setRollbackOnly`, the code that commits would go on as if its rows were stored.
 final class RollbackListener implements TransactionExecutionListener {
     /// Transactions that began after their function had received its interrupt. They may commit, so that a function
     /// can record that it was stopped.

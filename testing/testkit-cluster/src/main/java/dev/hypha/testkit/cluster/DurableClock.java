@@ -4,9 +4,7 @@ import dev.hypha.DistributedRuntime;
 import dev.hypha.durable.Durable;
 import dev.hypha.durable.DurableOperator;
 import dev.hypha.durable.DurableOptions;
-import dev.hypha.durable.internal.DurableService;
-import dev.hypha.durable.internal.TestClock;
-import dev.hypha.durable.internal.worker.RestartCheck;
+import dev.hypha.durable.internal.DurableHooks;
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,14 +18,13 @@ import java.util.Optional;
 /// `dev.hypha:durable`.
 ///
 /// Delays, sleeps, the timeouts of signals, schedules, rates and retention follow this clock. Leases and the deadlines
-/// of runs do not. Thread safe.
 public final class DurableClock implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final TestCluster cluster;
     private final Optional<Path> folder;
-    private final RestartCheck restarts = new RestartCheck();
+    private final DurableHooks.Restarts restarts = new DurableHooks.Restarts();
     private volatile boolean restartsParents;
 
     private DurableClock(TestCluster cluster, DurableOptions options, Optional<Path> folder) {
@@ -71,7 +68,7 @@ public final class DurableClock implements AutoCloseable {
 
     private void checkRestartsIfAsked(DistributedRuntime node) {
         if (restartsParents) {
-            DurableService.of(node).checkRestarts(restarts);
+            restarts.addTo(node);
         }
     }
 
@@ -87,7 +84,7 @@ public final class DurableClock implements AutoCloseable {
     /// @param by not negative
     /// @return the new time
     public Instant advance(Duration by) {
-        return TestClock.advance(cluster.client(), by);
+        return DurableHooks.advanceClock(cluster.client(), by);
     }
 
     /// Waits until a call has reached a sleep or an `await`, and moves the clock to the end of that wait.

@@ -5,6 +5,7 @@ import dev.hypha.durable.Event;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Json;
 import dev.hypha.durable.internal.data.Millis;
+import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Waits;
@@ -42,6 +43,7 @@ public record ParentWaits(Parent parent, Run run) {
     }
 
     public Optional<Event> awaitFirst(String name, Duration timeout, List<Event> events) throws InterruptedException {
+        events.forEach(each -> Names.text("the name of an event", each.name()));
         parent.begin("wait", name);
         Optional<Event> first = untilOver(
                         key(Waits.Kind.FIRST, name), timeout, events, "awaits in '" + name + "' the first of " + events)
