@@ -389,4 +389,17 @@ class LocalFilesTest {
         assertEquals("2026-03-02 1; 2026-03-03 100000", rows(result));
         assertHas(result.report().notes(), "a.csv~", "left out");
     }
+
+    @Test
+    void lineEndsWithinAndBetweenRowsOutlastDuckDbsBuffers() throws Exception {
+        String text = "x".repeat(80);
+        for (String row : List.of("\"" + text + "\r\nb,1\r\n\",1\r\n", text + ",1\r\n\r\n")) {
+            assertEquals("100000", rows(on(csv("a,n\r\n" + row.repeat(100_000))), "select sum(n) from t"));
+        }
+    }
+
+    @Test
+    void aWideFileThatIsNotPlainFitsASmallBudget() throws Exception {
+        assertEquals("2100", rows(on(csv(("1, ".repeat(784) + "1\n").repeat(2_100))), "select sum(column785) from t"));
+    }
 }

@@ -33,7 +33,8 @@ final class CsvReader {
                     file.fields.remove(each);
                 }
             }
-            return file.content(rows.separator().sign(), file.options.format().decimal(), clean.rowBytes(), "");
+            return file.content(
+                    rows.separator().sign(), file.options.format().decimal(), clean.rowBytes(), clean.width(), "");
         }
     }
 

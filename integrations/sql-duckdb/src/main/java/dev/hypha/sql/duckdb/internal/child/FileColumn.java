@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 ///
 /// @param file the file
 /// @param key the name of the column in the clean rows; in a plain file its position or spelling, or [#CONSTANT] and
-/// its value
+///     its value
 /// @param name its name in the file, or one by its position
 /// @param kinds the bits of the [Kind]s that all its values have
 /// @param decimalComma whether its numbers are written like `1.234,5`

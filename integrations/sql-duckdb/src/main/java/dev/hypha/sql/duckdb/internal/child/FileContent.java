@@ -9,11 +9,18 @@ import org.jspecify.annotations.Nullable;
 /// @param losses the notes on rows that are left out
 /// @param notes what else its reader must know
 /// @param rowBytes at least the size of its longest clean row; for a plain file, an estimate
+/// @param width how many places the clean rows have so far
 /// @param csvOptions how DuckDB reads it, if it is plain CSV; otherwise empty
 public record FileContent(
-        List<FileColumn> columns, List<String> losses, List<String> notes, long rowBytes, String csvOptions) {
+        List<FileColumn> columns,
+        List<String> losses,
+        List<String> notes,
+        long rowBytes,
+        int width,
+        String csvOptions) {
     List<Object> asRow() {
-        return List.of(columns.stream().map(FileColumn::asRow).toList(), notes, rowBytes, csvOptions, losses);
+        return List.of(
+                columns.stream().map(FileColumn::asRow).toList(), notes, rowBytes, csvOptions, losses, (long) width);
     }
 
     /// Reads what the child has sent.
@@ -23,6 +30,7 @@ public record FileContent(
                 list(row.get(4)).stream().map(Object::toString).toList(),
                 list(row.get(1)).stream().map(Object::toString).toList(),
                 (Long) Objects.requireNonNull(row.get(2)),
+                ((Long) Objects.requireNonNull(row.get(5))).intValue(),
                 String.valueOf(row.get(3)));
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.sql.duckdb.internal.child;
 import java.time.Month;
 
 /// Sorts the usual values into forms, without creating texts. [TypeGuess] learns the same from all values of one form,
+/// so it needs to see only one. A form is a bit; 0 stands for all other values.
 final class Forms {
     static final int TRUE = 1;
     static final int NESTED = 1 << 1;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between a process and its child, over the child's standard input and output. Each is a length, and a
+/// list of [Values] whose first one is the name of a [Kind].
 public final class Frames {
     /// The most that a row, and so a frame, may take.
     public static final int BYTES_MAX = 64 << 20;

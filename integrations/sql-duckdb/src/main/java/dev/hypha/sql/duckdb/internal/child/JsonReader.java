@@ -27,6 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Copies JSON objects to clean rows: one on each line, one after the other, or all in an array. Their fields are the
+/// columns.
 final class JsonReader {
     static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
@@ -75,7 +76,7 @@ final class JsonReader {
                 copyWhole(in);
             }
         }
-        return file.content(',', Optional.of('.'), clean.rowBytes(), "");
+        return file.content(',', Optional.of('.'), clean.rowBytes(), clean.width(), "");
     }
 
     private void copyWhole(Lines in) throws IOException {

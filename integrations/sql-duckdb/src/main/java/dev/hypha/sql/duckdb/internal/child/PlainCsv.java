@@ -13,18 +13,23 @@ import java.util.stream.Stream;
 /// CSV is plain if its rows have one width and one line end, and no blanks around their cells.
 final class PlainCsv extends PlainScan {
     private final char separator;
-    private final boolean hasReturns;
+
     private final byte[] lastName;
     private final byte[][] nulls;
     private final TypeGuess[] guesses;
     private int linesWithin;
+
+    /// Threads of DuckDB may then take a part of a text for a row.
+    private boolean hasLinesWithin;
+
     private int lastRow = -1;
     private long lastLine;
     private String lastFirstCell = "";
 
     private PlainCsv(TextFile file, TextRows rows, boolean hasReturns) {
+        super(hasReturns);
         this.separator = rows.separator().sign();
-        this.hasReturns = hasReturns;
+
         lastName = (rows.header().isEmpty() ? "" : rows.header().getLast()).getBytes(UTF_8);
         nulls = file.options.nulls().stream().map(each -> each.getBytes(UTF_8)).toArray(byte[][]::new);
         guesses = Stream.generate(TypeGuess::new).limit(file.fields.size()).toArray(TypeGuess[]::new);
@@ -64,7 +69,9 @@ final class PlainCsv extends PlainScan {
                     rowBytes(
                             content,
                             ranges.stream().mapToLong(each -> each.lines).sum()),
-                    "header = " + hasHeader + ", delim = '" + rows.separator().sign() + "', new_line = '"
+                    0,
+                    "parallel = " + ranges.stream().noneMatch(each -> each.hasLinesWithin) + ", header = " + hasHeader
+                            + ", delim = '" + rows.separator().sign() + "', new_line = '"
                             + (hasReturns ? "\\r\\n" : "\\n") + "'"));
         } catch (TextException e) {
             return Optional.empty(); // the other reader names the line, or skips it
@@ -88,7 +95,7 @@ final class PlainCsv extends PlainScan {
     @Override
     int row(int from) {
         if (bytes[from] == '\n' || bytes[from] == '\r') {
-            return afterLineEnd(from);
+            return emptyLine(from);
         }
         linesWithin = 0;
         int at = from - 1;
@@ -112,15 +119,8 @@ final class PlainCsv extends PlainScan {
         lastRow = from;
         lastLine = lines + 1;
         lines += linesWithin;
+        hasLinesWithin |= linesWithin > 0;
         return afterLineEnd(at);
-    }
-
-    private int afterLineEnd(int at) {
-        if (lacksLineEnd && at + 2 >= limit) {
-            return at + 1 == limit ? limit : NOT_PLAIN;
-        }
-        int end = hasReturns && bytes[at] == '\r' ? at + 1 : at;
-        return bytes[end] == '\n' && (end > at) == hasReturns ? end + 1 : NOT_PLAIN;
     }
 
     private int bare(TypeGuess guess, int from) {

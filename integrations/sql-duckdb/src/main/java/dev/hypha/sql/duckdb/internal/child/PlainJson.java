@@ -38,11 +38,15 @@ final class PlainJson extends PlainScan {
         }
     }
 
+    private PlainJson(boolean hasReturns) {
+        super(hasReturns);
+    }
+
     /// @param content the file, or a copy of it
-    static Optional<FileContent> scan(TextFile file, Path content) throws IOException {
+    static Optional<FileContent> scan(TextFile file, Path content, boolean hasReturns) throws IOException {
         Map<String, TypeGuess> all = new LinkedHashMap<>();
         long lines = 0;
-        for (PlainJson range : of(content, false, PlainJson::new)) {
+        for (PlainJson range : of(content, false, () -> new PlainJson(hasReturns))) {
             for (Map.Entry<String, Field> each : range.fields.entrySet()) {
                 all.computeIfAbsent(each.getKey(), _ -> new TypeGuess()).addAll(each.getValue().guess, lines);
             }
@@ -61,14 +65,14 @@ final class PlainJson extends PlainScan {
         }
         return all.isEmpty() || all.size() > TextFile.COLUMNS_MAX
                 ? Optional.empty()
-                : Optional.of(file.content(',', Optional.of('.'), rowBytes(content, lines), ""));
+                : Optional.of(file.content(',', Optional.of('.'), rowBytes(content, lines), 0, ""));
     }
 
     @Override
     int row(int from) throws IOException {
         int at = blanks(from);
         if (bytes[at] != '{') {
-            return bytes[at] == '\n' ? at + 1 : NOT_PLAIN;
+            return emptyLine(from);
         }
         Field field = start;
         do {
@@ -90,7 +94,7 @@ final class PlainJson extends PlainScan {
             add(field.guess, begin, end);
             at = blanks(end);
         } while (bytes[at] == ',');
-        return bytes[at] == '}' && bytes[blanks(at + 1)] == '\n' ? blanks(at + 1) + 1 : NOT_PLAIN;
+        return bytes[at] == '}' ? afterLineEnd(blanks(at + 1)) : NOT_PLAIN;
     }
 
     private boolean isAt(Field field, int at) {
@@ -137,7 +141,7 @@ final class PlainJson extends PlainScan {
 
     private int blanksEnd(int from) {
         int at = from;
-        while (bytes[at] == ' ' || (bytes[at] == '\r' && bytes[at + 1] == '\n')) {
+        while (bytes[at] == ' ') {
             at++;
         }
         return at;

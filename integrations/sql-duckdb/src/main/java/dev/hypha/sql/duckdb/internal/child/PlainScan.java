@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Finds the types in a range of a file, and checks that it is plain: that DuckDB divides it as Hypha's readers would.
+/// Not thread safe.
 abstract class PlainScan {
     /// Also the longest row of a plain file.
     static final int BUFFER_BYTES = 1 << 18;
@@ -38,6 +39,13 @@ abstract class PlainScan {
 
     /// Whether the last line end in the buffer is not in the file.
     boolean lacksLineEnd;
+
+    private final boolean hasReturns;
+    private boolean isLastBuffer;
+
+    PlainScan(boolean hasReturns) {
+        this.hasReturns = hasReturns;
+    }
 
     /// Reads the row at a position, and returns where the next begins.
     abstract int row(int from) throws IOException;
@@ -93,6 +101,7 @@ abstract class PlainScan {
             for (long position = from; position < to; ) {
                 limit = Math.max(
                         0, file.read(ByteBuffer.wrap(bytes, 0, (int) Math.min(BUFFER_BYTES, to - position)), position));
+                isLastBuffer = position + limit == file.size();
                 lacksLineEnd = position + limit == to && bytes[limit - 1] != '\n';
                 if (lacksLineEnd) {
                     bytes[limit++] = '\n';
@@ -141,6 +150,19 @@ abstract class PlainScan {
 
     /// See [FileContent#rowBytes].
     static long rowBytes(Path file, long lines) throws IOException {
-        return 12 * Files.size(file) / Math.max(1, lines);
+        return 6 * Files.size(file) / Math.max(1, lines);
+    }
+
+    final int afterLineEnd(int at) {
+        if (lacksLineEnd && at + 2 >= limit) {
+            return at + 1 == limit ? limit : NOT_PLAIN;
+        }
+        int end = hasReturns && bytes[at] == '\r' ? at + 1 : at;
+        return bytes[end] == '\n' && (end > at) == hasReturns ? end + 1 : NOT_PLAIN;
+    }
+
+    /// DuckDB loses its place if empty lines meet the end of a buffer, so only the last line may be empty.
+    final int emptyLine(int at) {
+        return isLastBuffer && afterLineEnd(at) == limit && !hasReturns ? limit : NOT_PLAIN;
     }
 }

@@ -115,7 +115,7 @@ final class TextFile {
     }
 
     /// Returns what was found, when all rows are read.
-    FileContent content(char separator, Optional<Character> decimal, long rowBytes, String csvOptions) {
+    FileContent content(char separator, Optional<Character> decimal, long rowBytes, int width, String csvOptions) {
         if (skippedLines > 0) {
             losses.add(skippedLines + (skippedLines == 1 ? " line" : " lines") + " of " + path
                     + " left out; the first: " + firstSkipped);
@@ -135,6 +135,7 @@ final class TextFile {
                 losses,
                 notes,
                 rowBytes,
+                width,
                 csvOptions);
     }
 

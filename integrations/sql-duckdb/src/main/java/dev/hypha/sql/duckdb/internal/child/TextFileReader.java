@@ -36,6 +36,7 @@ final class TextFileReader {
         if (options.quotes() != Quotes.DOUBLED
                 || options.timePattern().isPresent()
                 || options.skipsUnfinished()
+                || (!options.nulls().isEmpty() && !file.declared.isEmpty())
                 || !options.format().encoding().orElse(UTF_8).equals(UTF_8)) {
             return Optional.empty();
         }
@@ -47,6 +48,8 @@ final class TextFileReader {
         if (firstLine.isEmpty() || firstLine.contains("\uFFFD") || top.contains("\0")) {
             return Optional.empty(); // packed, or in another encoding
         }
-        return file.isJson() ? PlainJson.scan(file, content) : PlainCsv.scan(file, content, firstLine);
+        return file.isJson()
+                ? PlainJson.scan(file, content, firstLine.endsWith("\r\n"))
+                : PlainCsv.scan(file, content, firstLine);
     }
 }

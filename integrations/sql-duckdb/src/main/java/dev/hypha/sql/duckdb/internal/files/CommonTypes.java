@@ -22,6 +22,8 @@ public final class CommonTypes {
 
     private CommonTypes() {}
 
+    /// Returns the columns of the table.
+    ///
     /// @param parts the columns of each file; equal ones need not be repeated
     public static List<TableColumn> of(Session session, List<TableColumn> parts, Consumer<String> notes)
             throws InterruptedException {

@@ -21,6 +21,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// What a process has for queries: its children, its tables of files, and their folder. Nothing of it exists before the
+/// first query. Thread safe.
 public final class Engines implements NodeService {
     private final SqlSettings settings;
 

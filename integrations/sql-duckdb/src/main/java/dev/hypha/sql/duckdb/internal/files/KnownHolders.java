@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Which workers have had files of which tables. Membership forgets a worker that has left, but its rows are missing
+/// until it returns, or an operator declares it gone. Thread safe.
 final class KnownHolders {
     /// The first word of a message, with its version. Names of tables follow.
     private static final String TABLES = "tables-1";

@@ -37,9 +37,6 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
     /// A copy as Parquet costs about as much as so many queries, and makes all later ones quick.
     private static final int READS_BEFORE_COPY = 3;
 
-    /// DuckDB's writer needs about so much memory for each column.
-    private static final long COLUMN_BYTES = 4_000_000;
-
     /// Returns empty if the file is not plain.
     static Optional<PlainText> of(Session session, FileTable table, DataFile file, Supplier<Path> newFile)
             throws IOException, InterruptedException {
@@ -87,10 +84,10 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
     /// Returns itself if a copy would not fit the budget.
     TextSource copied(Session session, Supplier<Path> newFile) throws InterruptedException {
         reads.set(Integer.MIN_VALUE); // a copy that fails is not tried again
-        if (content.columns().size() * COLUMN_BYTES > session.memoryBytes()) {
+        TextCopy copy = new TextCopy(newFile.get(), files(), contents(), Optional.empty());
+        if (!copy.fits(session)) {
             return this;
         }
-        TextCopy copy = new TextCopy(newFile.get(), files(), contents());
         copy.write(session, rows(Map.of(), _ -> true));
         return copy;
     }
@@ -145,6 +142,6 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
                         .map(each -> "from_json(line, " + SqlText.literal(each.getValue()) + ") AS " + each.getKey())
                         .collect(Collectors.joining(", ", " FROM (SELECT ", " FROM "))
                 + reading
-                + "columns = {line: 'VARCHAR'}, header = false, delim = '\\t', quote = '', escape = '', strict_mode = false) WHERE contains(line, '{'))";
+                + "columns = {line: 'VARCHAR'}, header = false, delim = '\\t', quote = '', escape = '') WHERE contains(line, '{'))";
     }
 }

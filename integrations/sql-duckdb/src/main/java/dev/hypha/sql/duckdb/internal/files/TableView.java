@@ -32,6 +32,10 @@ record TableView(String table, List<Column> wanted, Optional<String> node, Predi
                 addCopies(copies, parts);
                 Map<String, String> parsed = plain.parsed(wanted);
                 parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, isNamed) + ")");
+            } else if (each instanceof TextCopy wide && wide.query().isPresent()) {
+                addCopies(copies, parts);
+                parts.add(ofTexts(wide.columns(), Set.of()) + "FROM ("
+                        + wide.query().get() + ")");
             } else {
                 copies.add(each);
             }

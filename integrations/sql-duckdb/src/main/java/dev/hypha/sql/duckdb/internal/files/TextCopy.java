@@ -13,14 +13,23 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The rows of some text files in one Parquet file, which stands for them until one of them changes. Its values are the
+/// files' texts, because their types also depend on other files and nodes.
 ///
 
-record TextCopy(Path path, List<DataFile> files, List<FileContent> contents) implements TextSource {
+/// @param query reads the clean rows, which stand for the Parquet file if that is too wide to be written
+record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Optional<String> query)
+        implements TextSource {
     private static final long GROUP_BYTES = 64 << 20;
     private static final int GROUP_FILES = 1_000;
+
+    /// DuckDB's writer needs about so much of the budget for each column.
+    private static final long COLUMN_BYTES = 3_000_000;
 
     /// Puts small files together, because each copy costs milliseconds. One that may still grow stays alone.
     static List<List<DataFile>> groups(List<DataFile> files) {
@@ -43,19 +52,23 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents) imp
 
     static TextCopy of(Session session, FileTable table, List<DataFile> files, Path parquet)
             throws InterruptedException, IOException {
-        Path clean = session.folder().resolve("clean.jsonl");
+        Path clean = session.folder().resolve("clean.csv");
         List<Path> paths = files.stream().map(DataFile::path).toList();
-        TextCopy copy = new TextCopy(parquet, files, session.clean(table, paths, clean));
+        TextCopy copy = new TextCopy(parquet, files, session.clean(table, paths, clean), Optional.empty());
         StringBuilder items = new StringBuilder(SqlText.list(paths) + "[f] AS " + FILE + ", l AS " + LINE);
-        StringBuilder types = new StringBuilder("f: 'INTEGER', l: 'BIGINT'");
+        FileContent last = copy.contents.getLast();
+        String types = IntStream.range(0, last.width())
+                .mapToObj(each -> ", '" + each + "': 'VARCHAR'")
+                .collect(Collectors.joining());
+        long rowBytes = Math.max(last.rowBytes(), 1 << 20);
         TextColumn.byName(copy.columns()).forEach((name, column) -> {
             Map<String, String> constants = new HashMap<>();
             Set<String> values = new LinkedHashSet<>();
             for (FileColumn each : column.parts()) {
                 if (each.key().startsWith(FileColumn.CONSTANT)) {
                     constants.put(each.file(), each.key().substring(1));
-                } else if (values.add(SqlText.name(each.key()))) {
-                    types.append(", " + SqlText.name(each.key()) + ": 'VARCHAR'");
+                } else {
+                    values.add(SqlText.name(each.key()));
                 }
             }
             if (!constants.isEmpty()) {
@@ -66,21 +79,27 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents) imp
             }
             items.append(", coalesce(" + String.join(", ", values) + ") AS " + SqlText.name(name));
         });
-        copy.write(
-                session,
-                "SELECT " + items + " FROM read_json(" + SqlText.files(List.of(clean))
-                        + ", format = 'newline_delimited', columns = {" + types
-                        + "}, hive_partitioning = false, maximum_object_size = "
-                        + Math.clamp(copy.contents.getLast().rowBytes(), 1 << 20, 32 << 20) + ")");
+        boolean fits = copy.fits(session);
+        String query = "SELECT " + items + " FROM read_csv(" + SqlText.files(List.of(fits ? clean : parquet))
+                + ", columns = {f: 'INTEGER', l: 'BIGINT'" + types
+                + "}, auto_detect = false, header = false, quote = '\"', escape = '\"', new_line = '\\n', null_padding = true, allow_quoted_nulls = false, parallel = false, hive_partitioning = false, max_line_size = "
+                + rowBytes + ", buffer_size = " + rowBytes + ")";
+        if (!fits) {
+            return new TextCopy(Files.move(clean, parquet), files, copy.contents, Optional.of(query));
+        }
+        copy.write(session, query);
         Files.delete(clean);
         return copy;
     }
 
+    boolean fits(Session session) {
+        return TextColumn.byName(columns()).size() * COLUMN_BYTES <= session.memoryBytes();
+    }
+
     /// DuckDB keeps a group of rows in memory for each thread, so their size follows the budget.
     void write(Session session, String select) throws InterruptedException {
-        long rowBytes = Math.max(
-                contents.getLast().rowBytes() / 6,
-                16L * TextColumn.byName(columns()).size() + 64);
+        int columns = TextColumn.byName(columns()).size();
+        long rowBytes = Math.max(contents.getLast().rowBytes() / 3, 16L * columns + 64);
         long rows = Math.clamp(session.memoryBytes() / 100 / rowBytes, 2_048, 122_880);
         session.run("SET threads = "
                 + Math.clamp(

@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Divides a query between the nodes and the process in which it began. The session must have each table, at least
+/// without rows.
 ///
 /// A table becomes a view of the columns and rows that the query may need, and the query stays as it was written. Only
+/// aggregates change its text.
 public final class Splitter {
     /// Parquet rounds a `HUGEINT` to a double, and changes or refuses the others.
     private static final Pattern NOT_IN_PARQUET =

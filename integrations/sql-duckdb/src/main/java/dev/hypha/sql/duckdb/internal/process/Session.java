@@ -33,8 +33,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A child with a new database, lent to one query. While it waits for the child, it watches the deadline and the
+/// budgets. Not thread safe.
 ///
 /// A child that is still working when its session closes is killed. DuckDB could be asked to stop, but some of its
+/// functions run on for seconds.
 public final class Session implements AutoCloseable {
     private static final long DISK_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
