@@ -39,12 +39,15 @@ public final class DurableSleepers {
         return began;
     }
 
-    static void measure(String url, int parents) throws IOException, InterruptedException {
-        try (BenchJvm worker = BenchJvm.start(List.of("-Xms400m", "-Xmx400m"), DurableSleepers.class, url, parents)) {
+    /// @param copies further parents that are made by copying rows, because a million take half an hour to run
+    static void measure(String url, int parents, int copies) throws IOException, InterruptedException {
+        try (BenchJvm worker =
+                BenchJvm.start(List.of("-Xms400m", "-Xmx400m"), DurableSleepers.class, url, parents, copies)) {
             List<String> figures = worker.read();
             List<String> names = List.of(
                     "parents put to sleep by a worker of 400 MB",
                     "a second, with their submission",
+                    "further ones, as copies of their rows",
                     "MB of heap in use then",
                     "start of a new call / without them (goal <= 2)",
                     "the same after a restart",
@@ -61,12 +64,13 @@ public final class DurableSleepers {
                 database.setJdbcUrl(arguments[0] + "?currentSchema=sleepers");
                 database.setUsername("postgres");
                 Backlog.execute(database, "CREATE SCHEMA sleepers; CREATE SCHEMA nobody");
-                work(database, arguments[0], Integer.parseInt(arguments[1]));
+                work(database, arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
             }
         });
     }
 
-    private static void work(DataSource database, String url, int parents) throws SQLException, InterruptedException {
+    private static void work(DataSource database, String url, int parents, int copies)
+            throws SQLException, InterruptedException {
         try (LocalRuntime empty = start(url, "nobody")) {
             double rate;
             double heap;
@@ -75,13 +79,21 @@ public final class DurableSleepers {
                 long began = System.nanoTime();
                 fill(database, Durable.of(full), parents);
                 rate = parents / ((System.nanoTime() - began) / 1e9);
+                copy(database, copies);
                 before = startRatio(full, empty);
                 ManagementFactory.getMemoryMXBean().gc();
                 heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
             }
             RUNS.set(0);
             try (LocalRuntime full = start(url, "sleepers")) {
-                BenchJvm.answer(parents, rate, heap, before, startRatio(full, empty), RUNS.get());
+                BenchJvm.answer(
+                        parents,
+                        rate,
+                        Backlog.number(database, "SELECT count(*) FROM hypha_durable_queue WHERE seq > 1000000000"),
+                        heap,
+                        before,
+                        startRatio(full, empty),
+                        RUNS.get());
             }
         }
     }
@@ -117,6 +129,19 @@ public final class DurableSleepers {
             if (looks % 600 == 0) {
                 System.err.println(RUNS + " of " + parents + " parents sleep");
             }
+        }
+    }
+
+    private static void copy(DataSource database, int copies) throws SQLException {
+        long parked =
+                Backlog.number(database, "SELECT coalesce(max(seq), 0) FROM hypha_durable_queue WHERE owner IS NULL");
+        for (String table : List.of("hypha_durable_calls", "hypha_durable_waits", "hypha_durable_queue")) {
+            Backlog.execute(
+                    database,
+                    "INSERT INTO " + table + " OVERRIDING SYSTEM VALUE SELECT copy.* FROM " + table
+                            + " one, generate_series(1, " + copies
+                            + ") n, jsonb_populate_record(one, jsonb_build_object('seq', 1000000000 + n, 'id', 'copy/' || n)) copy WHERE one.seq = "
+                            + parked + "; ANALYZE " + table);
         }
     }
 

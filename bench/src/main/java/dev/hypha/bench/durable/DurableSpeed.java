@@ -58,7 +58,9 @@ public final class DurableSpeed {
             speed.throughput();
             speed.latency();
             DurableSleepers.measure(
-                    url, Size.of(Integer.getInteger("hypha.bench.sleepers", speed.isShort ? 50_000 : 1_000_000), 20));
+                    url,
+                    Size.of(Integer.getInteger("hypha.bench.sleepers", speed.isShort ? 50_000 : 1_000_000), 20),
+                    speed.isShort ? Size.of(950_000, 0) : 0);
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the 22 queries of TPC-H at scale 1 over the same Parquet files: in bare DuckDB, on one node that has all files,
+/// and from a client over three nodes with a third each. It fails if a result differs.
 public final class SqlSpeed {
     private static final int NODES = 3;
     private static final int ROUNDS = Size.of(3, 1);
