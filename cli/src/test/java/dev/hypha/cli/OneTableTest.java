@@ -55,7 +55,7 @@ class OneTableTest {
     }
 
     /// Each reader gives the sum of the weights, with `?` if it names a doubt; or `-` if it has no numbers. A
-    /// single
+    /// single result is that of all four. The last column is what the third release gave.
     @ParameterizedTest
     @CsvSource(delimiter = '§', quoteCharacter = '`', textBlock = """
   HEAD↵ROW950↵ROW1200.5 § , § § 2150.5 § the same

@@ -63,6 +63,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// Each node sends calls over connections that it opens itself, to the nodes of its list. If it cannot reach a node,
+/// it tries again, with increasing pauses. All methods may be called from any thread.
 public final class ClusterRuntime implements DistributedRuntime, NodeServices.Owner {
     /// The most time for sending the outcome of the call that drained the node.
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(5);

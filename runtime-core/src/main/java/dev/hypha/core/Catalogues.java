@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 
 /// Finds the functions that a node can call, with the context class loader of the starting thread and with the class
+/// loader of Hypha.
 public final class Catalogues {
     private Catalogues() {}
 

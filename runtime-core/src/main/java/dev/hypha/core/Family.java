@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The unfinished calls that a running call has spawned, its open ends of channels, and the actions to run when it is
+/// asked to stop.
 ///
 /// The children form a doubly linked list through the calls themselves, so that a million of them need no
+/// more memory.
 final class Family {
     private static final int CHILDREN_LISTED_MAX = 100;
 

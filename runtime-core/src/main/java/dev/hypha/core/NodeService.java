@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.transport.PeerInfo;
 
 /// A part of a node that another of Hypha's artifacts provides, such as coordination. It starts with the node if
+/// the configuration has a section of its name, and otherwise on first use. Not for applications.
 public interface NodeService {
 
     /// Reports that the runtime has started. Only called for a service that is configured.

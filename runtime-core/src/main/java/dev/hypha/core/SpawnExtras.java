@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Data that only some spawned calls need: calls with a deadline, with arguments that are encoded before they are
+/// sent, with a checkpoint, or with more than one attempt.
 final class SpawnExtras {
     private static final Failure NOT_PLACED = new Failure.NotStarted("not placed");
 

@@ -9,6 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// How a call that runs or waits on this node ends before its function returns: it is cancelled, expires, moves, is
+/// evicted, given back or refused. If its function does not stop, it is abandoned. In all cases its slot and its
+/// resources are given back once.
 abstract class StoppableExecution extends ObservedExecution implements InterruptibleCall {
     /// Longer than the listeners of a call may delay its interrupt.
     private static final Duration INTERRUPT_WAIT_MAX = Duration.ofSeconds(2);

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Opens stores by the names that configuration files use. Finds the kinds of stores on the class path with
+/// [java.util.ServiceLoader].
 ///
 /// `memory` and `file` are always available; `rocksdb`, `redis` and `jdbc` come with the artifacts
 /// `checkpoint-rocksdb`, `checkpoint-redis` and `checkpoint-jdbc`.

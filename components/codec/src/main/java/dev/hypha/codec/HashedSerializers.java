@@ -15,6 +15,7 @@ import org.apache.fory.serializer.collection.CollectionSerializer;
 import org.apache.fory.serializer.collection.MapSerializer;
 
 /// Reads the sets and maps whose order can differ between processes. Fory's own serializers do the work, unless a
+/// [StoredRead] wants the written order.
 @SuppressWarnings({"unchecked", "rawtypes"}) // Fory's methods take raw types
 final class HashedSerializers {
     private HashedSerializers() {}

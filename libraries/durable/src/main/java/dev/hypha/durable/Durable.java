@@ -17,6 +17,7 @@ import java.util.Optional;
 /// ```
 ///
 /// The outcome of a call is recorded once, but its effects may repeat: after a crash an idempotent function runs
+/// again from the top. Any other function ends as `Lost` then, and never starts twice by itself.
 ///
 /// An idempotent function can divide its work into steps, whose outcomes are stored too:
 ///
@@ -26,6 +27,7 @@ import java.util.Optional;
 /// ```
 ///
 /// All methods throw [DurableException] if there is no store, or if it is unavailable. In an idempotent durable call
+/// they wait for it to return, and give each run the same answers.
 public interface Durable extends Submitter {
     /// Returns the durable calls of a runtime. They use the store of its configuration (`durable.path` or
     /// `durable.url`) or of [#start]. Without one, they go through a worker that has one.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Lists, explains and controls durable calls. Thread safe. All methods throw [DurableException] if the store is
+/// unavailable or the policy forbids the request, and those that change a call if its id is unknown.
 public interface DurableOperator {
     /// Stands for all functions in [#pause] and [#resume].
     String ALL_FUNCTIONS = "*";

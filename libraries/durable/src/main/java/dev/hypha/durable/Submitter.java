@@ -46,7 +46,7 @@ public interface Submitter {
     /// @param id the call
     /// @param topic such as `payment`
     /// @param key tells it from the other messages of the topic, such as a payment's number; it makes sending again
-    /// safe
+    ///     safe
     /// @param value stored as JSON of at most 1 MB
     /// @return false if the key has another value, or the call has succeeded or was cancelled
     /// @throws DurableException if there is no such call, or the store is unavailable

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The programs that jobs can name: the Graphalytics kernels, and those that [AlgorithmProvider]s on the class path
+/// provide.
 final class Algorithms {
     private static final int PAGE_RANK_ITERATIONS = 20;
     private static final int CDLP_ITERATIONS = 10;

@@ -23,8 +23,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes results as text, `id value` on each line: a file `part-00000` for each partition, and an empty file
+/// `_SUCCESS` when all partitions are there. Doubles are written so that reading them gives the same value;
+/// unreachable vertices have `9223372036854775807` or `Infinity`, as LDBC Graphalytics requires.
 ///
 /// Partitions are written below `.staging`, and moved to their final places when the last one is complete. So a job
+/// that fails leaves the results of the previous job unchanged. The move also deletes the results of other jobs,
+/// including partitions that this job does not have. If `_SUCCESS` exists, all parts belong to one job; while it is
+/// missing, they may not. If two jobs write into one directory, the results of the one that ends last remain. The
+/// file system must support locks, and workers on several nodes must see the same directory.
 ///
 /// Files of other programs that have such names are moved to a folder `_replaced-...`.
 ///

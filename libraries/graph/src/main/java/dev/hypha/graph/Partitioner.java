@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /// Divides the vertices into partitions, the unit of assignment to workers and of checkpoints.
 ///
 /// Every node prepares its own division from the source, so the result must be the same everywhere. Implementations
+/// must be immutable once prepared.
 @FunctionalInterface
 public interface Partitioner {
     /// Prepares the division of a graph.

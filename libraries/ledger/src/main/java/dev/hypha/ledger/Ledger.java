@@ -25,9 +25,11 @@ import java.util.OptionalLong;
 /// ```
 ///
 /// Registers and locks are those of [dev.hypha.coordination.Coordination], and linearizable. An answer comes once more
+/// than two thirds of the weight have signed the state behind it. Each call takes effect at most once.
 ///
-/// Methods block and honour interruption. They throw a [LedgerException] if the ledger refuses, and a ZZ33 with its
-/// runtime.
+/// Methods block and honour interruption. They throw a [LedgerException] if the ledger refuses, and a
+/// [dev.hypha.coordination.CoordinationException] for a conflict or at their timeout of a minute. Thread safe; ends
+/// with its runtime.
 public interface Ledger {
     /// Returns a ledger whose member is a node of the runtime's cluster. The member need not run yet.
     ///
@@ -226,6 +228,7 @@ public interface Ledger {
     }
 
     /// Sets how many tokens this member offers as its weight. Tokens that are its weight now stay bound until the next
+    /// roster.
     ///
     /// @param amount from 0 to its balance
     void bond(long amount) throws InterruptedException;

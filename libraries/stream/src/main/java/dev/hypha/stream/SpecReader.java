@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the sections of a [StreamSpec], and reports all mistakes together. The constructor reads those that need no
+/// classes of the application.
 final class SpecReader {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Reads numbers with decimals after a point or a comma. An option, or the numbers themselves, determine which sign
+/// groups thousands and which one starts the decimals. If neither does, the number is refused. Not thread safe.
 final class Decimals {
     private static final double[] POWERS = {
         1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15

@@ -1,8 +1,10 @@
 package dev.hypha.text;
 
 /// The numbers of one column, from [RowFields#numberColumn]. Those above a number can show that its point separates
+/// thousands, as for [TextRows]. Not thread safe.
 ///
 /// Methods throw [NumberFormatException] for a text that is no number or is ambiguous; the message continues after a
+/// field's name.
 public final class NumberColumn {
     private final Decimals decimals;
     private boolean hasPlain;

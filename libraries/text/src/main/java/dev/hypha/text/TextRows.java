@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 /// ```
 ///
 /// The file may be packed by gzip, bzip2, xz or zstd, whatever its name is; its lines end with LF, CR or both. Titles,
+/// the header, and lines that contain only separators are not returned as rows. Blanks and quotes around fields are
+/// removed. Fields are valid until the next row. Not thread safe.
 public final class TextRows implements AutoCloseable {
     private final Path file;
     private final InputStream in;
@@ -188,6 +190,7 @@ public final class TextRows implements AutoCloseable {
     }
 
     /// Reads many rows at once that have two whole numbers of mere digits and nothing else, as most files of edges do.
+    /// It may stop before any row, which [#next] then reads. Afterwards there is no current row.
     ///
     /// @param into receives the two numbers of each row
     /// @return how many numbers it has received; 0 does not mean that the file has ended

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Deploys, activates and removes the units of a cluster. Changes need the permission `administer`, and a key that
+/// the workers trust. Thread safe.
 ///
 /// ```java
 /// DeployKey key = DeployKey.read(Path.of("deploy.key"));

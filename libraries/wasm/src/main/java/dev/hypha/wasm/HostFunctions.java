@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The Java functions that a node offers to modules. A module imports them from `extism:host/user`, and gets only
+/// those that its deployment names. Immutable.
 ///
 /// ```java
 /// NodeSetup setup = node -> node.bind(HostFunctions.class, HostFunctions.NONE.with("echo", input -> input));

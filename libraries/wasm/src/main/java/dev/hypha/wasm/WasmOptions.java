@@ -126,7 +126,7 @@ public final class WasmOptions {
     }
 
     /// Keeps the imports and the texts of failures the same in all releases, as replicated state machines need
-    /// them.
+    /// them. Imports that were added after the first release with modules are refused.
     ///
     /// @return the new options
     public WasmOptions fixedHost() {

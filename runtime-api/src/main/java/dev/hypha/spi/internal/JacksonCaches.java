@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Empties Hypha's static mappers when a unit is unloaded. They keep each class that they have converted. This module
+/// does not depend on Jackson, and so uses reflection. Thread safe.
 public final class JacksonCaches {
     private static final List<Object> MAPPERS = new CopyOnWriteArrayList<>();
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// A folder that only one node uses, and only its user can read. It is locked while the node lives, so the next node
+/// can delete what a killed one has left.
 public final class NodeFolder {
     private static final String LOCK = "lock";
 

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the implementations of a service. It searches with the context class loader of the current thread, and with
+/// the class loader of Hypha. Usually they are the same. A thread of a common pool, however, has the JVM's own class
+/// loader as its context. If the program is one jar that contains other jars, that loader finds no implementations.
 public final class Services {
     private Services() {}
 

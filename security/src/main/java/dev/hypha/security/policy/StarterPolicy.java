@@ -1,6 +1,7 @@
 package dev.hypha.security.policy;
 
 /// A policy to start with: everyone with a certificate of the cluster may call all functions, and operators may use
+/// the operators' commands.
 public final class StarterPolicy {
     private StarterPolicy() {}
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// No module uses the `internal` packages of another one, no new cycle between packages appears, and each [Mechanism]
+/// exists once. [Boundaries] describes the form of the two lists of exceptions.
 class ArchitectureTest {
     /// A package or a class, and the modules that may use it. Give each line its reason.
     private static final String SHARED_INTERNALS = """

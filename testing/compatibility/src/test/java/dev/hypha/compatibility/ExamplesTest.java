@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The `java` blocks in documents and doc comments compile with the current code.
 ///
 /// An example with imports is a whole file. Other examples can use every public package, and the names in
+/// `src/test/programs/examples`. Three dots represent omitted code: on a separate line, or as the body `{ ... }`.
 class ExamplesTest {
     private static final Path ROOT = Checkout.root();
     private static final Path SURROUNDINGS = Path.of("src", "test", "programs", "examples", "Surroundings.java");

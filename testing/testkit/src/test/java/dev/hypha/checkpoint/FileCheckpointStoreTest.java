@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -186,8 +187,8 @@ class FileCheckpointStoreTest extends CheckpointStoreContract {
 
     @Test
     void whatACrashedWriterLeftIsNotSeenAndGoesLater() throws IOException {
-        Path fresh = file(KEY).resolveSibling("~half-written");
-        Path old = file(KEY).resolveSibling("~half-written-long-ago");
+        Path fresh = file(KEY).resolveSibling("~" + UUID.randomUUID());
+        Path old = file(KEY).resolveSibling("~" + UUID.randomUUID());
         try (CheckpointStore store = open()) {
             store.save(KEY, ByteBuffer.allocate(10));
             Files.writeString(fresh, "half");

@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /// The temporary folders of [BootJars]. A command deletes its own when it exits. But a node halts, and any process can
+/// be killed; so each holds a lock in its folder, and the next start deletes the folders whose lock is free.
 final class UnpackedFolders {
     private static final String PREFIX = "hypha-boot";
     private static final String LOCK = "lock";

@@ -32,10 +32,15 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /// Stores pieces in a RocksDB in its own directory, within this process. It needs no server, and is efficient for
+/// many small pieces.
 ///
 /// Every write is in the log and flushed to the disk when it returns; pieces that are saved together are one write. A
+/// crash loses nothing that was written before. If the log itself is damaged, data after the damage is lost, and data
+/// before it is kept: the previous checkpoint is used then.
 ///
 /// Only one process at a time can open the directory; others are refused. Needs a local file system, not NFS. After a
+/// full disk or a disk error, the next write reopens the database. Calls block in native code, and then also block
+/// the carrier of a virtual thread.
 public final class RocksCheckpointStore extends SealedStore {
     private final Path directory;
     private final RocksSettings settings = new RocksSettings();

@@ -11,6 +11,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /// Turns the commit of a transaction into a rollback if its call was asked to stop meanwhile. It throws to do so:
+/// after `setRollbackOnly`, the code that commits would go on as if its rows were stored.
 final class RollbackListener implements TransactionExecutionListener {
     /// Transactions that began after their function had received its interrupt. They may commit, so that a function
     /// can record that it was stopped.

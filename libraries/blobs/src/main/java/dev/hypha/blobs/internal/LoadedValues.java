@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Gives calls their values. One thread fetches and decodes a value for all that wait, so it goes on when the first of
+/// them is cancelled. Thread safe.
 public final class LoadedValues {
     /// The time of use is written only this often, because all processors read its cache line.
     private static final long USE_MILLIS = 1000;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /// A shared file in memory. A deleted file keeps its room while it is mapped, so the mapping of calls ends when the
+/// copy is dropped and the last of them has ended. Thread safe.
 final class MappedFile {
     private final Path file;
     private final Arena arena = Arena.ofShared();

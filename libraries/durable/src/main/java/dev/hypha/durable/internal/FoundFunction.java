@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Stands for the function of a call that was found by its id. It reads the result if this process has the function,
+/// and checks its type. So a failure can be returned also without the function, or with arguments that cannot be read.
 final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
     private static final FunctionTraits UNKNOWN =
             new FunctionTraits(0, false, false, false, false, false, false, false);

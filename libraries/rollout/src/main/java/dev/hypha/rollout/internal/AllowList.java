@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The addresses, functions and nodes that plans may use. Steps act with the rights of the driver's process, so
+/// whoever can submit a plan could otherwise write any of its files.
 ///
 /// A pattern allows what it matches and everything below it. `*` stands for any text without a slash, and alone for
+/// everything.
 public final class AllowList {
     private static final int ADDRESS_LENGTH_MAX = 500;
     private static final String FILE = "file:";

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 /// The step `set-configuration`: replaces a document, or sets and removes keys in it.
 ///
 /// The snapshot is the whole document. A note of the task has the digest of what the target had after its last write,
+/// and during a write also of what was there before. Any other content is a conflict, and so is a write that would
+/// undo a change of a newer plan.
 record SetConfiguration(URI target, ConfigurationStore store, DocumentEdit edit) implements Step {
     static final String TYPE = "set-configuration";
 

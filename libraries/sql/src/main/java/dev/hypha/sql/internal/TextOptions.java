@@ -26,6 +26,8 @@ public record TextOptions(
     private static final List<String> OWN =
             List.of("broken", "null", "origin", "path-columns", "quotes", "rename", "time-pattern", "unfinished");
 
+    /// Reads the options.
+    ///
     /// @throws IllegalArgumentException with the option that is wrong
     public static TextOptions of(Map<String, String> given) {
         TextFormat format = TextFormat.OPEN;

@@ -11,6 +11,8 @@ public final class DecimalSign {
     /// A number that both signs allow; one with a comma, if there is any.
     private String unclear = "";
 
+    /// How a column is read.
+    ///
     /// @param sign empty if the column cannot be read without the option
     /// @param doubt what the user must be told; it continues after the name of the column
     public record Reading(Optional<Character> sign, Optional<String> doubt) {}

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Makes one change to a unit: it signs the next state, lets the workers get ready for it, and stores it. If another
+/// change comes first, it begins again. For one thread.
 public final class Deployer {
     private static final int COPIES = 2;
     private static final int ATTEMPTS = 50;

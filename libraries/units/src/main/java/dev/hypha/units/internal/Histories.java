@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The states of one unit that no other continues. There is one, unless the unit was changed while all copies of its
+/// state were out of reach.
 ///
 /// @param ends the one with the latest choice of an operator comes first
 record Histories(List<End> ends) {

@@ -26,6 +26,7 @@ final class Registrations {
     }
 
     /// A library registers its provider unless one of that name is there, so another version may rely on this one.
+    /// The newest unit that has the class takes its place.
     ///
     /// @return whether there were any, whose objects others may still use
     static synchronized boolean replaceSecurityProviders(UnitClassLoader classes) {

@@ -30,6 +30,7 @@ import org.slf4j.Logger;
 /// The latest state of each unit that this worker has verified. Thread safe.
 ///
 /// Registers put changes into one order, but any function may write them. So a worker takes from them only what is
+/// signed and newer, and writes back what they have lost.
 final class States {
     static final String OVERTAKEN = "overtaken";
     static final String SPACE = "hypha-units";

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Gets the files of all versions to this worker, and gives them to others. It takes only files that a signed state
+/// names. Thread safe.
 final class Transfers {
     /// How long a worker waits for the files and the commit of a proposal, after the last sign of it.
     private static final Duration PATIENCE = Duration.ofMinutes(10);

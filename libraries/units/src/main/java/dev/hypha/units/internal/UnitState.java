@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The versions of one unit, and the active one. Each change is a new state with the next counter, so a worker that
+/// has seen it takes no earlier one again.
 ///
 /// @param cluster keeps a state of one cluster out of another that trusts the same key
 /// @param active such as `shop:2`; empty if there is none
@@ -107,7 +108,7 @@ record UnitState(
     }
 
     /// Whether this state may have come from another one. Counters alone do not tell: when all copies of a state
-    /// are
+    /// are out of reach, the next deployment counts from 1 again.
     boolean continues(UnitState earlier) {
         return counter > earlier.counter
                 && (activation >= earlier.activation || isActivatedByReleaseAfter(earlier))

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /// The units of a worker that trusts a key: it assembles the parts, and keeps them in step with the cluster. Thread
+/// safe.
 final class UnitWorker {
     private static final Logger LOG = NodeLog.of(UnitWorker.class);
     private static final Duration TICK = Duration.ofMillis(500);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One version on this worker, which is loaded and unloaded as calls need it. Thread safe; no code of the unit runs
+/// while the lock is held, because event loops take it.
 final class VersionSlot {
     private static final Logger LOG = NodeLog.of(VersionSlot.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Offers the versions of this worker's states to callers. It keeps the active ones loaded, and others while they have
+/// calls. Thread safe.
 final class Versions {
 
     private static final int WATCHED_MAX = 100;

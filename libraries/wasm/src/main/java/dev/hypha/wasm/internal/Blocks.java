@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Extism's memory between host and guest: blocks that the guest reads and writes through imports. An address is never
+/// used twice in a call. For one thread at a time.
 final class Blocks {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 

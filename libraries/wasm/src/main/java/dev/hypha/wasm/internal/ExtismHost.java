@@ -19,6 +19,7 @@ import run.endive.wasm.types.FunctionType;
 import run.endive.wasm.types.ValType;
 
 /// The imports of `extism:host/env` for one instance: input, output, errors, configuration, variables and the log. For
+/// one thread at a time.
 ///
 /// @see <a href="https://github.com/extism/proposals">Extism's proposals</a>
 final class ExtismHost {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Walks over the sections of a module before Endive parses them. Endive allocates whatever a length says, so each
+/// length must fit into its section. For one thread.
 ///
 /// @see <a href="https://webassembly.github.io/spec/core/binary/modules.html">The binary format</a>
 final class Outline {

@@ -24,6 +24,7 @@ import run.endive.wasi.WasiPreview1;
 import run.endive.wasm.types.FunctionType;
 
 /// WASI preview 1 for one instance. It has no arguments, environment or sockets, and at most a folder that it can
+/// read. What it prints goes to the call's log. For one thread at a time.
 final class WasiHost {
     static final String MODULE = "wasi_snapshot_preview1";
 

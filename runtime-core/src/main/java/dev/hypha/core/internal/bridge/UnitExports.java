@@ -4,6 +4,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import java.util.Optional;
 
 /// Describes functions that no caller has classes for, such as the exports of a WebAssembly module. Listed in
+/// `META-INF/services`.
 public interface UnitExports {
     /// Returns empty unless the id is that of such a function.
     ///

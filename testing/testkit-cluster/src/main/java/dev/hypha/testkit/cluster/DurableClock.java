@@ -18,6 +18,7 @@ import java.util.Optional;
 /// `dev.hypha:durable`.
 ///
 /// Delays, sleeps, the timeouts of signals, schedules, rates and retention follow this clock. Leases and the deadlines
+/// of runs do not. Thread safe.
 public final class DurableClock implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(60);

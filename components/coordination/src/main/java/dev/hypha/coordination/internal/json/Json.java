@@ -23,8 +23,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Converts the values of registers and events. The reader chooses the type: class names in the data, as
+/// `JsonTypeInfo.Id.CLASS` writes them, are refused. The type [RawValue] stands for the stored text itself.
 ///
 /// A value is written in Jackson's plain form, which every release reads, if it comes back equal from that. Otherwise
+/// it is written with [ExactForms], if it comes back equal from those.
 public final class Json {
     static final ObjectMapper PLAIN = JacksonCaches.cleared(builder().build());
 

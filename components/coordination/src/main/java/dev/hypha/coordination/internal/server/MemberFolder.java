@@ -27,6 +27,7 @@ import java.util.zip.CRC32C;
 /// The file `member` in a node's folder: its id, the bootstrap config, and the groups that it must have.
 ///
 /// It lies outside the engine's files, so that their loss is noticed. If it is lost itself, the node gets a new id
+/// and a new folder for the engine. So does a node without a folder at each start.
 public final class MemberFolder implements AutoCloseable {
     private static final RecordCodec<Content> CODEC = new RecordCodec<>(Content.class);
 

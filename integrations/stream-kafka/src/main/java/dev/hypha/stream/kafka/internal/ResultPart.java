@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// A result or a part of it as JSON, from which a format fills its schema. So all formats see the names, times and
+/// alternatives that JSON has. Methods throw [IllegalArgumentException] if the part is not what they ask for.
 ///
 /// @param path where it is in the result; empty for the whole
 public record ResultPart(String path, JsonNode json) {

@@ -14,6 +14,7 @@ import dev.hypha.spi.internal.JacksonCaches;
 import org.jspecify.annotations.Nullable;
 
 /// Converts options, failures, signals and messages. The reader names the type; class names in the data are refused.
+/// The text is ASCII, so that no database or encoding can change it.
 public final class Json {
     private static final ObjectMapper MAPPER = JacksonCaches.cleared(JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule(), new OrderedEnumSets())

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// The waits of calls. A signal's row is made by whoever comes first, the [sender][Inbox] or the call. It gets a value
+/// or is closed, never both, so every run reads the same answer.
 public final class Waits {
     /// The name of the deadline of `Call.within`.
     private static final String WITHIN = "within";

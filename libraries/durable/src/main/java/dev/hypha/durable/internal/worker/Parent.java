@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// What all operations of a function on its own durable call have in common: they outlast an outage of the store, may
+/// let it leave memory, and keep it from going on when it is stopped. Thread safe.
 public final class Parent {
     /// A virtual thread in a few frames, with its call, takes about 12 KB.
     private static final long BARE_BYTES = 16 << 10;

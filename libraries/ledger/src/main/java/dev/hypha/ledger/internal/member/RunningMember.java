@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// One organisation's member: connects the state machine with an engine, and answers that organisation's programs.
+/// Thread safe.
 public final class RunningMember implements LedgerEngine.Application, AutoCloseable {
     private static final Logger LOG = NodeLog.of(Ledger.class);
     private static final long TICK_MILLIS = 100;

@@ -21,6 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
 
 /// The state of a ledger. Its cells depend only on the commands and their authors: not on clocks, on messages, or on
+/// whether it was loaded in between. For one thread at a time.
 ///
 /// | cells | of |
 /// |---|---|

@@ -7,8 +7,10 @@ import dev.hypha.ledger.internal.proof.RegisterCell;
 import java.util.List;
 
 /// Which rules the state machine follows. Members of two releases must compute the same state, so the rules of format
+/// 2 begin only when every member has announced that it knows them.
 ///
 /// The announcement is a command of format 1 that no program can send: it settles a write id of 1970. So a release
+/// stores it like any other, and no log of a release contains it.
 public final class StateFormat {
     private static final String CELL = "format";
     private static final long FIRST = 1;

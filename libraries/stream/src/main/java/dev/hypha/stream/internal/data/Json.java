@@ -10,6 +10,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.hypha.spi.internal.JacksonCaches;
 
 /// The JSON of manifests, job records and messages to the master. Unknown fields are ignored, so later releases may add
+/// some.
 public final class Json {
     public static final JsonMapper MAPPER = JacksonCaches.cleared(JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule())

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives events their times, and reports how far these have come. A time far ahead of both the clock and the earlier
+/// events is not reported: it would close all windows before it.
 public final class Timing implements Operator {
     /// How far ahead a time may be.
     public static final long AHEAD_MAX = Duration.ofDays(1).toMillis();
