@@ -44,7 +44,8 @@ public record TextOptions(
         }
         return new TextOptions(
                 format,
-                Quotes.values()[choice(given, "quotes", "doubled", "backslash", "none")],
+                List.of(Quotes.DOUBLED, Quotes.BACKSLASH, Quotes.NONE)
+                        .get(choice(given, "quotes", "doubled", "backslash", "none")),
                 read(given, "null", words -> List.of(words.split("\\|", -1))).orElse(List.of()),
                 read(given, "time-pattern", TextOptions::pattern),
                 read(given, "rename", TextOptions::names).orElse(Map.of()),

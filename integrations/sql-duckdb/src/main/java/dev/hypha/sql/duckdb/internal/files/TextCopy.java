@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
 /// The rows of some text files in one Parquet file, which stands for them until one of them changes. Its values are the
 /// files' texts, because their types also depend on other files and nodes.
 ///
-
 /// @param query reads the clean rows, which stand for the Parquet file if that is too wide to be written
 record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Optional<String> query)
         implements TextSource {
