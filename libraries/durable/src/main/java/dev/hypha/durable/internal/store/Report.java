@@ -2,7 +2,6 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.CheckedBytes;
-import dev.hypha.durable.internal.data.Wake;
 import java.util.OptionalLong;
 
 /// How a run has ended, as its worker reports it.
