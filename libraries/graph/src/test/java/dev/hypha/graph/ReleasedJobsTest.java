@@ -150,6 +150,8 @@ class ReleasedJobsTest {
     @Test
     void resultsAreReadAndReplaced() throws InterruptedException, IOException {
         Path components = HERE.resolve("components");
+        // The release has left this empty file, which the fixture omits.
+        Files.createFile(Files.createDirectory(components.resolve(".staging")).resolve("lock"));
         Map<Long, String> before = FileSinkTest.results(components);
         assertEquals(29, before.size());
         GraphJob.of(new RmatSource(5, 4, 3), new ConnectedComponents())

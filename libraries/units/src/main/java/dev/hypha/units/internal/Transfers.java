@@ -283,12 +283,15 @@ final class Transfers {
         nextLookNanos = System.nanoTime() + SEARCH_PAUSE.toNanos();
     }
 
+    /// Ends those that are stored. One whose version is removed before this would keep its files for minutes.
+    synchronized void endProposals() {
+        proposals.keySet().removeIf(each -> states.versions().anyMatch(each.version::equals) && hasAll(each.version));
+    }
+
     private synchronized void clean(long now) {
         Set<UnitState.Version> stored = states.versions().collect(Collectors.toSet());
-        proposals
-                .entrySet()
-                .removeIf(each -> now - each.getValue() > PATIENCE.toNanos()
-                        || (stored.contains(each.getKey().version) && hasAll(each.getKey().version)));
+        proposals.values().removeIf(heard -> now - heard > PATIENCE.toNanos());
+        endProposals();
         uploads.forEach((source, upload) -> {
             if (now - upload.begunNanos > PATIENCE.toNanos() && !node.peers().containsKey(source.sender)) {
                 discard(source);

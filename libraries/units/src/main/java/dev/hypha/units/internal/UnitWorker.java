@@ -260,6 +260,7 @@ final class UnitWorker {
 
     Reply apply(Signed stored) {
         states.take(stored);
+        transfers.endProposals();
         serve();
         return Reply.of(folder.isTemporary() ? Requests.NO_FOLDER : String.join("; ", states.writeUnwritten()));
     }
