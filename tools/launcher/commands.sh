@@ -416,16 +416,22 @@ Shows why stored calls wait or have failed, and retries, cancels or signals
 them.
   -h, --help   Show this help and exit.
 Commands:
-  status    Counts the calls, and lists workers, pauses, schedules and limits.
-  ls, list  Lists the calls, the latest first, with why they wait.
-  describe  Shows why a call waits or has failed, and its steps, sleeps and
-              signals.
-  retry     Runs failed or cancelled calls again. Finished steps do not repeat.
-  cancel    Cancels calls and their steps. One that runs may still succeed.
-  delete    Deletes calls that have ended. Their ids can then run again.
-  signal    Gives a value to a call that awaits it, now or later.
-  pause     Starts no more calls on any worker, until they are resumed.
-  resume    Ends a pause, or all pauses.
+  status      Counts the calls, and lists workers, pauses, schedules and limits.
+  ls, list    Lists the calls, the latest first, with why they wait.
+  describe    Shows why a call waits or has failed, and its steps, sleeps and
+                signals.
+  timeline    Lists the steps, waits and compensations of a call with their
+                times.
+  retry       Runs failed or cancelled calls again. Finished steps do not
+                repeat.
+  cancel      Cancels calls and their steps. One that runs may still succeed.
+  delete      Deletes calls that have ended. Their ids can then run again.
+  signal      Gives a value to a call that awaits it, now or later.
+  reschedule  Gives a call that has not started another time.
+  pause       Starts no more calls on any worker, until they are resumed.
+  resume      Ends a pause, or all pauses.
+  schema      Prints the tables as SQL for PostgreSQL, for Flyway or an
+                administrator.
 
 docs/durable.md is the guide.
 END_OF_TEXT
@@ -439,6 +445,7 @@ Shares files, and shows the shared values that workers have.
 Commands:
   put  Shares a file for some time, and prints the key with which calls read it.
   ls   Lists each copy with its worker, its owner and the time that it has left.
+  rm   Ends a shared value on all workers. Exits with 1 if none has it.
 
 docs/shared-values.md is the guide.
 END_OF_TEXT
@@ -640,6 +647,7 @@ Commands:
   reject     Rejects a waiting proposal, or withdraws your own.
   module     Saves the module of a rule, so that you can review it.
   balances   Lists the tokens of all members.
+  history    Lists the changes of a member's balance, the oldest first.
   transfer   Gives tokens to another member.
   bond       Sets how many tokens you offer as your weight in a later roster.
   send       Locks tokens for good, so that another ledger can credit them.

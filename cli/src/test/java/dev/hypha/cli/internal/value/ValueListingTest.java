@@ -25,7 +25,7 @@ class ValueListingTest {
                 rules:
                   - {name: all, effect: allow, principals: ["spiffe://shop/client/web", "spiffe://shop/node/*"], functions: ["*"],
                      permissions: [call]}
-                  - {name: admin, effect: allow, principals: ["spiffe://shop/client/admin"], functions: ["*"], permissions: [administer]}
+                  - {name: admin, effect: allow, principals: ["spiffe://shop/client/admin"], permissions: [administer]}
                   - {name: look, effect: allow, principals: ["spiffe://shop/client/viewer"], permissions: [read-state]}
                 """)) {
             Sharing sharing = Sharing.of(cluster.node("a", "blobs: {folder: '" + folder + "'}"));
