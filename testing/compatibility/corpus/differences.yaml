@@ -120,3 +120,43 @@
   releases: [bdb0278]
   corrected: The tag changes no value.
   warns: has '!text', which YAML takes for a tag; it is ignored
+- cases: [Edges.tables/header-twice.csv]
+  releases: [cf31f80, bdb0278]
+  corrected: A repeated header is no row.
+  today: '[1>2 950.0, 2>3 12.5]'
+- cases: [Edges.tables/tab-in-text.csv]
+  releases: [cf31f80, bdb0278]
+  corrected: The comma divides all rows.
+  today: '[1>2 950.0, 2>3 12.5]'
+- cases: [Edges.tables/thousands-with-comma.csv]
+  releases: [cf31f80, bdb0278]
+  corrected: Its decimals show what the comma means.
+  today: '[1>2 950.0, 2>3 1200.5]'
+- cases: [Queries.logs/half-line.jsonl]
+  releases: [bdb0278]
+  corrected: The last line is not finished yet.
+  today: 'source,target,value,time,note,types\n1,2,12.5,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/comment.csv]
+  releases: [bdb0278]
+  corrected: A comment above the header is no row.
+  today: 'source,target,value,time,note,types\n1,2,950.0,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,12.5,2026-03-14T12:01:00Z,b,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/header-twice.csv]
+  releases: [bdb0278]
+  corrected: A repeated header is no row.
+  today: 'source,target,value,time,note,types\n1,2,950.0,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,12.5,2026-03-14T12:01:00Z,b,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/signs.csv]
+  releases: [bdb0278]
+  corrected: Beside a minus, a plus belongs to a number.
+  today: 'source,target,value,time,note,types\n1,2,100.0,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,-1000.0,2026-03-14T12:01:00Z,b,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/tab-in-text.csv]
+  releases: [bdb0278]
+  corrected: The comma divides all rows.
+  today: 'source,target,value,time,note,types\n1,2,950.0,2026-03-14T12:00:00Z,"a\u0009b",BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,12.5,2026-03-14T12:01:00Z,c,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Replay.tables/tab-in-text.csv]
+  releases: [bdb0278]
+  corrected: The comma divides all rows.
+  today: 'time,value\n2026-03-14T12:00:00Z,950\n2026-03-14T12:01:00Z,12.5'
+- cases: [Streams.tables/thousands-with-comma.csv]
+  releases: [cf31f80, bdb0278]
+  corrected: Its decimals show what the comma means.
+  today: '[1, 2, 950, 2026-03-14T12:00:00Z, a]\n[2, 3, 1200.5, 2026-03-14T12:01:00Z, b]'

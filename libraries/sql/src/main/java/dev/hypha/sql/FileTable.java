@@ -1,6 +1,6 @@
 package dev.hypha.sql;
 
-import dev.hypha.sql.internal.TextOptions;
+import dev.hypha.sql.internal.options.TextOptions;
 import dev.hypha.text.TextFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;

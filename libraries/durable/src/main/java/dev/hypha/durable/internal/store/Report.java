@@ -26,7 +26,7 @@ public sealed interface Report {
 
     /// The parent has left memory while it waited.
     ///
-    /// @param waiting the column of [Wake]
+    /// @param waiting the column of `Wake`
     /// @param deadline when its `within` ends, if later runs of this attempt must keep that time
     record Parked(RunId run, String waiting, OptionalLong deadline) implements Report {}
 

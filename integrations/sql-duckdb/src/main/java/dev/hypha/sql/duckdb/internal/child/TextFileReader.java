@@ -3,7 +3,7 @@ package dev.hypha.sql.duckdb.internal.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.sql.SqlException;
-import dev.hypha.sql.internal.TextOptions;
+import dev.hypha.sql.internal.options.TextOptions;
 import dev.hypha.text.Quotes;
 import java.io.IOException;
 import java.io.InputStream;

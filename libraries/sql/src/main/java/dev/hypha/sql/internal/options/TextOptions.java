@@ -1,4 +1,4 @@
-package dev.hypha.sql.internal;
+package dev.hypha.sql.internal.options;
 
 import dev.hypha.text.Quotes;
 import dev.hypha.text.TextFormat;
