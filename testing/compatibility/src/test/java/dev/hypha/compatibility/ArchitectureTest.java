@@ -50,6 +50,7 @@ class ArchitectureTest {
 
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb
+            sql.internal.options: sql-duckdb
 
             # The clock of tests, the health of the store, and its schema.
             durable.internal.DurableHooks: testkit-cluster spring-boot-starter cli
