@@ -1,7 +1,7 @@
 package dev.hypha.sql;
 
-import dev.hypha.sql.internal.options.TextOptions;
 import dev.hypha.text.TextFormat;
+import dev.hypha.text.TextOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

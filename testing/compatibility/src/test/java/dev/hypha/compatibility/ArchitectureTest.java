@@ -29,7 +29,7 @@ class ArchitectureTest {
             # These packages exist to be shared, without becoming an API.
             spi.internal: *
             yaml.internal: *
-            text.internal: graph stream alerts sql sql-duckdb cli
+            text.internal: graph stream alerts sql-duckdb cli
             security.internal: *
             jobs.internal: cli graph graph-console stream stream-console
             core.internal.bridge: *
@@ -50,7 +50,6 @@ class ArchitectureTest {
 
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb
-            sql.internal.options: sql-duckdb
 
             # The clock of tests, the health of the store, and its schema.
             durable.internal.DurableHooks: testkit-cluster spring-boot-starter cli

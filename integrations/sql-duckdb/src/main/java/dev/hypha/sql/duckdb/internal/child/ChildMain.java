@@ -5,7 +5,7 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
 import dev.hypha.sql.internal.Values;
-import dev.hypha.sql.internal.options.TextOptions;
+import dev.hypha.text.TextOptions;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

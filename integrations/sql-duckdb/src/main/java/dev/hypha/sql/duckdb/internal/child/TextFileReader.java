@@ -3,8 +3,8 @@ package dev.hypha.sql.duckdb.internal.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.sql.SqlException;
-import dev.hypha.sql.internal.options.TextOptions;
 import dev.hypha.text.Quotes;
+import dev.hypha.text.TextOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;

@@ -5,7 +5,7 @@ import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.process.Session;
-import dev.hypha.sql.internal.options.TextOptions;
+import dev.hypha.text.TextOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

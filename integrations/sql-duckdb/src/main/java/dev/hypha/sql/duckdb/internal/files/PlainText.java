@@ -9,7 +9,7 @@ import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.sql.duckdb.internal.process.SqlText;
-import dev.hypha.sql.internal.options.TextOptions;
+import dev.hypha.text.TextOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
-package dev.hypha.sql.internal.options;
+package dev.hypha.text;
 
-import dev.hypha.text.Quotes;
-import dev.hypha.text.TextFormat;
 import dev.hypha.text.internal.TimePattern;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
@@ -12,7 +10,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The options of a table's text files. `docs/sql.md` describes them.
+/// How the text files of a table are read. `docs/sql.md` describes each option.
+///
+/// @param format the parts of the format that are not detected
+/// @param quotes how quotes within quotes are written
+/// @param nulls the words that stand for no value
+/// @param timePattern how declared dates and times are written
+/// @param renamed the names of columns, by their names in the files
+/// @param skipsBroken whether lines that cannot be read are left out
+/// @param skipsUnfinished whether a last line without a line end is left out
+/// @param hasPathColumns whether folders such as `day=2026-03-01` are columns
+/// @param hasOrigin whether the node and the file of a row are columns
 public record TextOptions(
         TextFormat format,
         Quotes quotes,
