@@ -26,9 +26,9 @@ import java.util.function.ToLongFunction;
 /// Events grouped by key and window. An aggregate gives one result for each group, when event time reaches the window's
 /// end. The result's time is the window's last millisecond.
 ///
-/// An event is late if one of its windows has closed; with sessions, if event time has passed it. It then only counts
-/// in those sliding windows that are still open. Late events are always counted, and reported in the job's log and
-/// status.
+/// An event is late if one of its windows has closed; with sessions, if event time has passed it, and it lies in no
+/// open session. It then only counts in those sliding windows that are still open. Late events are always counted, and
+/// reported in the job's log and status.
 public final class WindowedStream<K, T, W> {
     private final KeyedStream<K, T> keyed;
     private final Windows<W> windows;
@@ -177,7 +177,8 @@ public final class WindowedStream<K, T, W> {
             throw Plan.mistake("'" + name
                     + "' cannot update sessions, because they grow and merge; use other windows, or process");
         }
-        var aggregation = new Aggregation(keyed.selector().ofObjects(), grid, cells, Result::new, failsOnLate);
+        var aggregation =
+                new Aggregation(keyed.selector().ofObjects(), grid, cells, Result::new, failsOnLate, keptEvents());
         return add(
                 name,
                 "updated-" + kind,
@@ -192,7 +193,7 @@ public final class WindowedStream<K, T, W> {
                 name,
                 kind,
                 true,
-                new Aggregation(keyed.selector(), windows.windowing, cells, results, failsOnLate),
+                new Aggregation(keyed.selector(), windows.windowing, cells, results, failsOnLate, keptEvents()),
                 type);
     }
 
@@ -205,5 +206,9 @@ public final class WindowedStream<K, T, W> {
                         plan, plan.aside("late", step), DataType.of(Late.class, keyed.events.type))
                 .to(output));
         return new EventStream<>(plan, step, type);
+    }
+
+    private Optional<Codec> keptEvents() {
+        return late.map(_ -> keyed.events.type.codec());
     }
 }

@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -362,5 +363,37 @@ class EventTimeTest {
                         .start()
                         .endsWith(0),
                 zone + " " + List.of(new Count<>("/a", "2026-03-29", 23), new Count<>("/a", "2026-10-25", 25)));
+    }
+
+    @Test
+    void anEventBehindEventTimeJoinsTheOpenSessionInWhichItLies() {
+        StreamProgram program = (in, out) -> in.events("views", View.class)
+                .timedBy(AT, Duration.ZERO)
+                .keyBy(PAGE)
+                .window(Windows.sessions(ofSeconds(10)))
+                .lateTo(out.sink("late"))
+                .count("n")
+                .to(out.sink("counts"));
+        for (int seed = 0; seed < 20; seed++) {
+            try (var job = StreamSimulation.of(program, seed)) {
+                job.partitions("views", 1);
+                List.of(View.of("/a", 1, 1), View.of("/a", 1, 20), View.of("/a", 1, 28), View.of("/b", 1, 35))
+                        .forEach(each -> job.send("views", each));
+                job.run();
+                List.of(View.of("/a", 2, 5), View.of("/a", 2, 21), View.of("/a", 2, 30))
+                        .forEach(each -> job.send("views", each));
+                job.run();
+                job.loseWorker();
+                job.finish();
+
+                assertEquals(
+                        Set.of(
+                                new Count<>("/a", Window.of(1_000, 11_000), 1),
+                                new Count<>("/a", Window.of(20_000, 40_000), 4),
+                                new Count<>("/b", Window.of(35_000, 45_000), 1)),
+                        Set.copyOf(job.received("counts")));
+                assertEquals(List.of(new Late<>(View.of("/a", 2, 5), Window.of(5_000, 15_000))), job.received("late"));
+            }
+        }
     }
 }

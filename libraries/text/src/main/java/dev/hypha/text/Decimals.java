@@ -112,15 +112,21 @@ final class Decimals {
         return plain;
     }
 
-    /// As [#withPoint], but refuses `45,000` below whole numbers without decimals.
+    /// As [#withPoint], but refuses `1.000` if it may be a thousand.
     String wholeWithPoint(String text, boolean hasPlain) {
         if (chosen.isEmpty()) {
             checkWhole(text, hasPlain);
-            if (hasPlain && Numbers.isGrouped(Texts.trimmed(text))) {
-                throw ambiguous(text, "");
-            }
         }
         return withPoint(text);
+    }
+
+    /// Names both readings of `45,000` below whole numbers without decimals.
+    Optional<String> doubtOfWhole(String text) {
+        String number = Texts.trimmed(text);
+        return chosen.isEmpty() && Numbers.isGrouped(number)
+                ? Optional.of(
+                        "has '" + number + "', whose comma is read as a decimal sign; " + WrittenNumber.choice(number))
+                : Optional.empty();
     }
 
     private static String name(long line) {

@@ -1,5 +1,7 @@
 package dev.hypha.text;
 
+import java.util.Optional;
+
 /// The numbers of one column, from [RowFields#numberColumn]. Those above a number can show that its point separates
 /// thousands, as for [TextRows]. Not thread safe.
 ///
@@ -28,6 +30,11 @@ public final class NumberColumn {
         return field.indexOf('.') < 0 && field.indexOf(',') < 0
                 ? withPoint(field)
                 : decimals.wholeWithPoint(withHyphen(field), hasPlain);
+    }
+
+    /// How else a field that [#wholeWithPoint] has accepted could be read; it continues after the name of its line.
+    public Optional<String> doubtOfWhole(String field) {
+        return hasPlain && field.endsWith(",000") ? decimals.doubtOfWhole(withHyphen(field)) : Optional.empty();
     }
 
     /// Whether a field is a number that [#withPoint] and [#wholeWithPoint] return as it is, without learning from it.

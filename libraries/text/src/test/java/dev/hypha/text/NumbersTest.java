@@ -137,8 +137,7 @@ class NumbersTest {
     void aWholeNumberThatMayHaveThousandsNamesBothReadings() {
         NumberColumn column = new RowFields(Separator.SEMICOLON, Optional.empty()).numberColumn();
         assertEquals("800", column.wholeWithPoint("800"));
-        assertTrue(assertThrows(NumberFormatException.class, () -> column.wholeWithPoint("45,000"))
-                .getMessage()
-                .endsWith("for 45 or 45000"));
+        assertEquals("45.000", column.wholeWithPoint("45,000"));
+        assertTrue(column.doubtOfWhole("45,000").orElseThrow().endsWith("for 45 or 45000"));
     }
 }

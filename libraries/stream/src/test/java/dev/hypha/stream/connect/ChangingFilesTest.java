@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -373,5 +375,27 @@ class ChangingFilesTest {
                 default -> {}
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogThatIsRotatedIntoAZipIsReadToItsEndOrNamed(boolean isPaused) throws IOException {
+        readers.close();
+        readers = new Readers<>(TextLines.in(folder).matching("*.log"), String.class, 2);
+        long size = Files.size(write("a.log", lines(0, 60)));
+        assertEachOnce(60);
+        Path log = append("a.log", lines(60, 70));
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.1.zip")))) {
+            zip.putNextEntry(new ZipEntry("a.log"));
+            Files.copy(log, zip);
+        }
+        Files.delete(log);
+        if (isPaused) {
+            readers.restore(2);
+        }
+        pass(Duration.ofMinutes(2));
+
+        assertEachOnce(isPaused ? 60 : 70);
+        assertHas(readers.warnings, isPaused ? "any lines after byte " + size + " were not read" : "a.1.zip");
     }
 }

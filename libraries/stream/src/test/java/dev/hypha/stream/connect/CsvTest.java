@@ -1,5 +1,6 @@
 package dev.hypha.stream.connect;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -179,5 +180,14 @@ class CsvTest {
         }
         assertEquals(List.of(new Sale("a\"\r\nb", 2, Optional.empty()), SALE), readers.events);
         assertEquals(List.of(), readers.broken);
+    }
+
+    @Test
+    void aWholeNumberThatMayHaveThousandsIsReadAndNamed() throws IOException {
+        Readers<Sale> readers = read("shopName;price;count\na;1;800\nb;1;45,000\nc;1;2\n", TextFormat.OPEN);
+
+        assertEquals(3, readers.events.size());
+        assertEquals(1, readers.warnings.size());
+        assertHas(readers.warnings, "line 3", "for 45 or 45000");
     }
 }

@@ -84,6 +84,10 @@ record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar>
         return isOptional && value != null ? Optional.of(value) : value;
     }
 
+    Optional<String> doubt(String cell, NumberColumn numbers) {
+        return Number.class.isAssignableFrom(type) && !hasDecimals() ? numbers.doubtOfWhole(cell) : Optional.empty();
+    }
+
     private boolean hasDecimals() {
         return type == Double.class || type == Float.class || type == BigDecimal.class;
     }

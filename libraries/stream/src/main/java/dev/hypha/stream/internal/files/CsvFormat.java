@@ -122,6 +122,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
         private int widest;
 
         private boolean isInDoubt;
+        private Optional<String> doubtOfNumber = Optional.empty();
 
         Rows(Separator separator, RowFields splitter, List<String> first) {
             this.separator = separator;
@@ -185,7 +186,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
             return isInDoubt
                     ? Optional.of("ends with more separators than the rows above; if one (" + separator
                             + ") belongs to a cell, the cells after it are misread, so put quotes around that cell")
-                    : Optional.empty();
+                    : doubtOfNumber;
         }
 
         private boolean mayEndEmpty() {
@@ -222,6 +223,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
             }
             isInDoubt = mayBeShifted(cells);
             widest = isInDoubt ? widest : Math.max(widest, cells.size());
+            doubtOfNumber = Optional.empty();
             Object[] values = new Object[fields.size()];
             for (int at = 0; at < values.length; at++) {
                 List<Integer> column = columns.get(at);
@@ -229,7 +231,11 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 if (!isThere && !fields.get(at).isOptional()) {
                     throw new IllegalArgumentException("the field '" + names.get(at) + "' is missing");
                 }
-                values[at] = fields.get(at).read(isThere ? cells.get(column.getFirst()) : "", numbers.get(at));
+                String cell = isThere ? cells.get(column.getFirst()) : "";
+                values[at] = fields.get(at).read(cell, numbers.get(at));
+                if (doubtOfNumber.isEmpty()) {
+                    doubtOfNumber = fields.get(at).doubt(cell, numbers.get(at));
+                }
             }
             try {
                 return Optional.of(Erasure.<T>of(access.create(values)));

@@ -119,6 +119,10 @@ final class FileTracker<T> implements Closeable {
         if (mark.isListed()) {
             warnings.warn(
                     file + " was removed or overwritten; any lines after byte " + mark.offset() + " were not read");
+        } else if (!settings.isTable() && listing.archive().isPresent()) {
+            warnings.warn(file + " has gone, perhaps into "
+                    + listing.archive().get().name() + ", which streams cannot read; any lines after byte "
+                    + mark.offset() + " were not read. Let the rotation use gzip");
         } else if (!settings.isTable() && listing.hasName(mark.id())) {
             warnings.warn(file + " was overwritten after " + mark.offset()
                     + " bytes had been read; if it now has other lines at its top, all its lines are read as new ones");

@@ -12,17 +12,21 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The files around a source's path at one moment. It includes those with other names, as a file may be rotated to one.
 final class Listing {
+    private static final Pattern ARCHIVE = Pattern.compile("(?is).*\\.(zip|xz|bz2|zst|lz4|7z)");
+
     private final FileSettings settings;
     private final PathMatcher names;
     private final boolean isFolder;
@@ -33,6 +37,7 @@ final class Listing {
 
     private Optional<Path> unreadFolder = Optional.empty();
     private boolean exists;
+    private @Nullable List<FileStat> archives;
     private @Nullable Set<Integer> presentNames;
     private @Nullable Set<Integer> presentInodes;
 
@@ -134,6 +139,16 @@ final class Listing {
     /// A subfolder that is not read.
     Optional<Path> unreadFolder() {
         return unreadFolder;
+    }
+
+    /// The newest file that is named as if it were packed with something else than gzip.
+    Optional<FileStat> archive() {
+        if (archives == null) {
+            archives = files.values().stream()
+                    .filter(file -> ARCHIVE.matcher(file.below()).matches())
+                    .toList();
+        }
+        return archives.stream().max(Comparator.comparing(FileStat::modified));
     }
 
     boolean hasName(FileId id) {

@@ -3,14 +3,23 @@ package dev.hypha.stream.internal.operator;
 import dev.hypha.stream.Late;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.Window;
+import dev.hypha.stream.internal.data.Codec;
 import dev.hypha.stream.internal.data.Shape;
 import dev.hypha.text.RowFields;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// A step that aggregates windows.
+///
+/// @param keptEvents their codec, if late ones go to an output
 public record Aggregation(
-        KeySelector key, Windowing windows, Supplier<Cells> cells, Results results, boolean failsOnLate)
+        KeySelector key,
+        Windowing windows,
+        Supplier<Cells> cells,
+        Results results,
+        boolean failsOnLate,
+        Optional<Codec> keptEvents)
         implements KeyedOperator.Blueprint {
     /// Creates the result of a key in a window.
     @FunctionalInterface

@@ -53,12 +53,6 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
     @Override
     public void accept(Batch batch) {
         parts.add(batch, eventTime(), sample);
-        for (int row = 0; row < batch.size(); row++) {
-            long time = batch.times()[row];
-            if (time < eventTime()) {
-                aggregation.late(batch.rows()[row], time, Window.of(time, time + gap), eventTime(), context);
-            }
-        }
     }
 
     @Override
@@ -75,12 +69,32 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
             while (in.hasMore()) {
                 byte[] key = in.block();
                 long start = in.number();
+                long end = in.number();
                 try {
-                    recent.add(key, start, in.number(), in);
+                    if (end == start) {
+                        joinOpenSession(key, start, in.block(), in.block());
+                    } else {
+                        recent.add(key, start, end, in);
+                    }
                 } catch (LongCells.Overflow e) {
                     throw overflow(key, start);
                 }
             }
+        }
+    }
+
+    private void joinOpenSession(byte[] key, long time, byte[] event, byte[] accumulator) {
+        boolean unusedAny = recent.storeBeginningBefore(key, Long.MAX_VALUE);
+        if (firstEndingAfter(key, time)
+                .filter(session -> session.start <= time && session.end > eventTime())
+                .isPresent()) {
+            add(key, time, time + gap, accumulator);
+        } else {
+            Object kept = aggregation
+                    .keptEvents()
+                    .map(codec -> codec.read(new ByteReader(event)))
+                    .orElse(event);
+            aggregation.late(kept, time, Window.of(time, time + gap), eventTime(), context);
         }
     }
 

@@ -1,9 +1,15 @@
 package dev.hypha.stream.internal.operator;
 
 import dev.hypha.stream.Columns;
+import dev.hypha.stream.StreamDefaults;
+import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.data.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /// Aggregates the events of a round into parts of sessions before they are sent, as [Partials] does for other windows.
 /// Parts may overlap each other, because the owner of their key merges them anyway.
@@ -14,6 +20,13 @@ final class SessionParts {
     /// How many parts of its key an event is compared with.
     private static final int SEARCHED_MAX = 4;
 
+    /// An event behind event time. Only the owner of its key knows whether it lies in an open session.
+    ///
+    /// @param event empty unless the program keeps late events
+    private record Behind(int key, int part, ByteBuffer event) {}
+
+    private final List<Behind> behind = new ArrayList<>();
+    private final Aggregation aggregation;
     private final StepContext context;
     private final KeySelector selector;
     private final long gap;
@@ -38,11 +51,12 @@ final class SessionParts {
         this.context = context;
         this.selector = aggregation.key();
         this.gap = gap;
+        this.aggregation = aggregation;
         this.keys = selector.table();
         this.cells = aggregation.cells().get();
     }
 
-    /// Adds a batch, without its events before a time.
+    /// Adds a batch.
     void add(Batch batch, long eventTime, KeySample sample) {
         int known = keys.size;
         keys.load(batch);
@@ -51,7 +65,9 @@ final class SessionParts {
         Arrays.fill(newest, known, keys.size, NONE);
         long[] times = batch.times();
         for (int row = 0; row < batch.size(); row++) {
-            partOfRow[row] = times[row] < eventTime ? begin(NONE, times[row]) : extend(keyOfRow[row], times[row]);
+            partOfRow[row] = times[row] < eventTime
+                    ? addBehind(keyOfRow[row], batch.rows()[row], times[row], eventTime)
+                    : extend(keyOfRow[row], times[row]);
         }
         cells.grow(parts);
         try {
@@ -63,6 +79,21 @@ final class SessionParts {
         if (cells.weight() >= WEIGHT_MAX) {
             flush();
         }
+    }
+
+    private int addBehind(int key, Object event, long time, long eventTime) {
+        if (context.hasOldWorkers() || context.defaults() == StreamDefaults.SECOND_RELEASE) {
+            aggregation.late(event, time, Window.of(time, time + gap), eventTime, context);
+        } else {
+            behind.add(new Behind(
+                    key,
+                    parts,
+                    ByteBuffer.wrap(aggregation
+                            .keptEvents()
+                            .map(codec -> codec.encode(event))
+                            .orElse(new byte[0]))));
+        }
+        return begin(NONE, time);
     }
 
     /// There are no more keys than parts.
@@ -97,7 +128,7 @@ final class SessionParts {
         return parts++;
     }
 
-    /// Mails each part to the owner of its key.
+    /// Mails each part to the owner of its key. That of an event behind event time ends where it starts.
     void flush() {
         for (int part = 0; part < parts; part++) {
             if (keyOfPart[part] != NONE) {
@@ -108,6 +139,15 @@ final class SessionParts {
                         .drain(scratch);
             }
         }
+        for (Behind each : behind) {
+            cells.write(each.part, scratch);
+            selector.mail(keys.key(each.key), context)
+                    .number(starts[each.part])
+                    .number(starts[each.part])
+                    .block(Bytes.of(each.event))
+                    .drain(scratch);
+        }
+        behind.clear();
         parts = 0;
         index.clear();
         keys.clear();

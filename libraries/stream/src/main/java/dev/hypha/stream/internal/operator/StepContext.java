@@ -49,6 +49,9 @@ public interface StepContext {
     /// The bytes that this step sends to the owner of a partition at the end of the round.
     ByteWriter mail(int partition);
 
+    /// Whether a worker of the job is of the third release or older. It is known before anything is read.
+    boolean hasOldWorkers();
+
     /// Names the step in messages.
     String label();
 

@@ -18,6 +18,9 @@ final class RoundState {
     /// The time of all steps so far.
     long spentNanos;
 
+    /// See [StepRunner#SET].
+    boolean hasOldWorkers;
+
     private long deadline;
 
     RoundState(WorkerContext context, StateStore store) {

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects the operator of one step to those of the following steps, and counts its work.
 final class StepRunner implements StepContext {
+    /// The flag of mail when it is set. Up to the third release it was 1, and any value but 0 counted. It is set in
+    /// the first round of an execution, so workers learn from it which mail their peers understand.
+    static final int SET = 2;
+
     final Step step;
     private final RoundState roundState;
     private final int stateId;
@@ -124,7 +128,7 @@ final class StepRunner implements StepContext {
     /// @param time goes before the flag, in stages that wait for the background
     byte[] takeMail(int worker, boolean flag, OptionalLong time) {
         byte[] bytes = mail[worker].take();
-        bytes[0] = (byte) (flag ? 1 : 0);
+        bytes[0] = (byte) (flag ? SET : 0);
         mail[worker].flag(false);
         return time.isEmpty()
                 ? bytes
@@ -210,6 +214,11 @@ final class StepRunner implements StepContext {
     @Override
     public ByteWriter mail(int partition) {
         return mail[Partitions.owner(partition, mail.length)];
+    }
+
+    @Override
+    public boolean hasOldWorkers() {
+        return roundState.hasOldWorkers;
     }
 
     @Override

@@ -190,7 +190,9 @@ public final class Worker implements AutoCloseable {
         long allowed = roundState.round.eventTime();
         for (ByteReader in : readers) {
             allowed = awaited.get(stage).isEmpty() ? allowed : Math.min(allowed, in.sortable());
-            isUnfinished |= in.flag();
+            int flag = in.octet();
+            isUnfinished |= flag != 0;
+            roundState.hasOldWorkers |= flag != 0 && flag < StepRunner.SET;
         }
         long eventTime = allowed;
         StepRunner runner = stages.get(stage);
