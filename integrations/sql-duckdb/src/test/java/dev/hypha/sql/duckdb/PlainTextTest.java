@@ -10,6 +10,7 @@ import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlResult;
 import dev.hypha.testkit.internal.Trial;
+import java.io.File;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,14 +68,21 @@ class PlainTextTest {
                     out.write(content);
                 }
                 Sql sql = engine.local().with(FileTable.of("t", file).withOptions(seed % 3 == 0 ? "null=NA" : ""));
+                String some = "select count(*), sum(hash("
+                        + (seed % 2 == 0 ? "id, c0::varchar, c1::varchar, c3::varchar" : "id, a, b, e")
+                        + ")), (select id from t limit 1 offset 4000) from t";
                 String expected = answer(sql);
+                String ofSome = answer(sql, some);
                 Files.write(file, content);
+                assertEquals(ofSome, answer(sql, some), "extracted, seed " + seed);
                 assertEquals(expected, answer(sql), "seed " + seed);
                 if (!expected.startsWith("HYP-")) {
-                    plain += Files.size(Path.of(rows(sql, "select current_setting('allowed_paths')[1] from t limit 1")))
-                                    == content.length
-                            ? 1
-                            : 0;
+                    plain +=
+                            Stream.of(rows(sql, "select unnest(current_setting('allowed_paths')) from (from t limit 1)")
+                                                    .split("; "))
+                                            .anyMatch(each -> new File(each).length() == content.length)
+                                    ? 1
+                                    : 0;
                     var _ = answer(sql);
                     assertEquals(expected, answer(sql), "as Parquet, seed " + seed);
                 }
@@ -85,9 +93,12 @@ class PlainTextTest {
     }
 
     private static String answer(Sql sql) throws InterruptedException {
+        return answer(sql, "select any_value(typeof(t)), count(*), sum(hash(columns(*)::varchar)) from t");
+    }
+
+    private static String answer(Sql sql, String query) throws InterruptedException {
         try {
-            SqlResult result =
-                    sql.query("select any_value(typeof(t)), count(*), sum(hash(columns(*)::varchar)) from t");
+            SqlResult result = sql.query(query);
             return rows(result) + result.report().notes();
         } catch (SqlException e) {
             return e.getMessage();

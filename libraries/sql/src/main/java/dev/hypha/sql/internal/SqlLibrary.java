@@ -79,6 +79,7 @@ public final class SqlLibrary implements Library {
                 inspection("scan").needing(DeclaredFunction.Needs.READ_STATE),
                 inspection("files"),
                 inspection("columns"),
+                inspection("prepare"),
                 inspection("read"),
                 DeclaredFunction.named(FUNCTIONS + "fragment"));
     }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The rows of `tables` and `columns`.
 final class CatalogueRows {
@@ -66,7 +67,7 @@ final class CatalogueRows {
     private void addColumns(String table, String kind) throws InterruptedException {
         List<TableColumn> columns;
         try {
-            columns = switch (tables.find(table, List.of()).orElseThrow()) {
+            columns = switch (tables.find(table, List.of(), Optional.empty()).orElseThrow()) {
                 case Source.Local local -> local.common();
                 case Source.Remote remote -> remote.table().columns();
                 case Source other ->

@@ -73,7 +73,7 @@ final class QueryRun {
                     fill(name, columns, List.of(CatalogueRows.of(tables, splitter.scan(name, columns))));
                 case Source.Local(OpenTable table, List<TableColumn> common) -> {
                     files.addAll(table.paths());
-                    views.add(view(name, table.select(columns, tables.node(), query::names)));
+                    views.add(view(name, table.select(columns, tables.node(), query.columnsOf(name))));
                     noteTraps(common);
                 }
                 case Source.Remote(ClusterFiles.Spread table) -> {

@@ -68,7 +68,7 @@ final class QueryTables implements AutoCloseable {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         for (String name : query.tables()) {
-            Optional<Source> source = find(name.toLowerCase(Locale.ROOT), wanted);
+            Optional<Source> source = find(name.toLowerCase(Locale.ROOT), wanted, query.columnsOf(name));
             if (source.isEmpty()) {
                 Set<String> known = names().keySet();
                 throw query.unknown(name, known, files == null ? " without a cluster" : files.silence());
@@ -83,10 +83,11 @@ final class QueryTables implements AutoCloseable {
     }
 
     /// @param wanted all names in the query
-    Optional<Source> find(String name, List<String> wanted) throws InterruptedException {
+    /// @param used see [ParsedQuery#columnsOf]
+    Optional<Source> find(String name, List<String> wanted, Optional<Set<String>> used) throws InterruptedException {
         @Nullable FileTable given = terms.files.get(name);
         if (given != null) {
-            return Optional.of(open(given));
+            return Optional.of(open(given, used));
         } else if (StateTables.CATALOGUE.contains(name)) {
             return Optional.of(new Source.Catalogue(CatalogueRows.columnsOf(name)));
         }
@@ -110,14 +111,14 @@ final class QueryTables implements AutoCloseable {
             TableRights.denial(calls().users(), name).ifPresent(why -> {
                 throw QueryCalls.denied(name, why);
             });
-            return Optional.of(open(own));
+            return Optional.of(open(own, used));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
-        return Optional.of(new Source.Remote(all.describe(session, name)));
+        return Optional.of(new Source.Remote(all.describe(session, name, used)));
     }
 
-    private Source open(FileTable table) throws InterruptedException {
-        leases.add(engines.tables().open(table, () -> session));
+    private Source open(FileTable table, Optional<Set<String>> used) throws InterruptedException {
+        leases.add(engines.tables().open(table, used, () -> session));
         leases.getLast().table().notes().forEach(report::note);
         return new Source.Local(
                 leases.getLast().table(),

@@ -104,15 +104,20 @@ public final class ChildMain {
             switch (request.kind()) {
                 case RUN -> truncated = database.run(request.text(0), request.list(1), request.number(2));
                 case APPEND -> database.append(request.text(0), request.bytes(1));
-                case SCAN ->
-                    TextFileReader.scan(filesOf(request).getFirst(), Path.of(request.text(3)))
-                            .ifPresent(this::send);
+                case SCAN -> scan(request);
                 case CLEAN -> clean(request);
                 default -> throw new IllegalStateException(request.kind() + " is no request");
             }
             send(Kind.DONE, List.of(truncated));
         } catch (SQLException | IOException | RuntimeException e) {
             send(Kind.ERROR, Errors.describe(e));
+        }
+    }
+
+    private void scan(Frame request) throws IOException {
+        try (Extract extract = new Extract(Path.of(request.text(4)), request.texts(5))) {
+            TextFileReader.scan(filesOf(request).getFirst(), Path.of(request.text(3)), extract)
+                    .ifPresent(this::send);
         }
     }
 

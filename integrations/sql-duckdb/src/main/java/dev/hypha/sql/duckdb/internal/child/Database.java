@@ -56,7 +56,8 @@ final class Database {
     }
 
     /// Opens a new database, so that a query finds nothing of the one before. A query binds its files several times,
-    /// and reads them once: only their footers are worth a cache.
+    /// and reads them once: only their footers are worth a cache. The rewrite of `count(distinct)` stores all
+    /// input rows, which a budget of memory sends to the disk.
     void reset() throws SQLException {
         if (connection != null) {
             connection.close();
@@ -66,7 +67,8 @@ final class Database {
             statement.execute("""
                     SET TimeZone = 'UTC'; SET errors_as_json = true; SET allow_persistent_secrets = false;
                     SET enable_progress_bar_print = false; SET enable_progress_bar = true;
-                    SET parquet_metadata_cache = true; SET enable_external_file_cache = false""");
+                    SET parquet_metadata_cache = true; SET enable_external_file_cache = false;
+                    SET disabled_optimizers = 'distinct_aggregate_rewrite'""");
         }
     }
 

@@ -175,7 +175,7 @@ final class JsonReader {
         return byName.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> clean.column(file, name));
     }
 
-    private static String nested(JsonParser json) throws IOException {
+    static String nested(JsonParser json) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = JSON.createGenerator(text)) {
             int depth = 0;

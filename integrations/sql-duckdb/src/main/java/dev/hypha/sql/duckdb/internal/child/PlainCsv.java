@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// CSV is plain if its rows have one width and one line end, and no blanks around their cells.
 final class PlainCsv extends PlainScan {
@@ -17,6 +18,7 @@ final class PlainCsv extends PlainScan {
     private final byte[] lastName;
     private final byte[][] nulls;
     private final TypeGuess[] guesses;
+    private final @Nullable ExtractColumn[] columns;
     private int linesWithin;
 
     /// Threads of DuckDB may then take a part of a text for a row.
@@ -26,8 +28,12 @@ final class PlainCsv extends PlainScan {
     private long lastLine;
     private String lastFirstCell = "";
 
-    private PlainCsv(TextFile file, TextRows rows, boolean hasReturns) {
-        super(hasReturns);
+    private PlainCsv(TextFile file, TextRows rows, boolean hasReturns, Extract extract) {
+        super(hasReturns, extract);
+        columns = new @Nullable ExtractColumn[file.fields.size()];
+        for (int each = 0; each < columns.length; each++) {
+            columns[each] = extracted.column(file.fields.get(each).name());
+        }
         this.separator = rows.separator().sign();
 
         lastName = (rows.header().isEmpty() ? "" : rows.header().getLast()).getBytes(UTF_8);
@@ -37,7 +43,8 @@ final class PlainCsv extends PlainScan {
 
     /// @param content the file, or a copy of it
     /// @param firstLine with its line end
-    static Optional<FileContent> scan(TextFile file, Path content, String firstLine) throws IOException {
+    static Optional<FileContent> scan(TextFile file, Path content, String firstLine, Extract extract)
+            throws IOException {
         try (TextRows rows = CsvLayout.open(file)) {
             boolean hasHeader = !rows.header().isEmpty();
             if (!rows.next()
@@ -55,7 +62,8 @@ final class PlainCsv extends PlainScan {
             }
             CsvLayout.names(file, rows).forEach(name -> file.add("c" + file.fields.size(), name));
             boolean hasReturns = firstLine.endsWith("\r\n");
-            List<PlainCsv> ranges = of(content, hasHeader, () -> new PlainCsv(file, rows, hasReturns));
+            List<PlainCsv> ranges =
+                    of(content, hasHeader, extract, () -> new PlainCsv(file, rows, hasReturns, extract));
             merge(ranges, file, hasHeader ? 1 : 0);
             if (ranges.isEmpty()
                     || (hasHeader
@@ -105,7 +113,7 @@ final class PlainCsv extends PlainScan {
                 return NOT_PLAIN;
             }
             begin = at + 1;
-            at = bytes[begin] == '"' ? quoted(guesses[field], begin + 1) : bare(guesses[field], begin);
+            at = bytes[begin] == '"' ? quoted(field, begin + 1) : bare(field, begin);
             if (at < 0) {
                 return at;
             }
@@ -117,13 +125,14 @@ final class PlainCsv extends PlainScan {
             return NOT_PLAIN;
         }
         lastRow = from;
+        extracted.row++;
         lastLine = lines + 1;
         lines += linesWithin;
         hasLinesWithin |= linesWithin > 0;
         return afterLineEnd(at);
     }
 
-    private int bare(TypeGuess guess, int from) {
+    private int bare(int field, int from) {
         int end = Bytes.find(bytes, from, separator);
         if (end == from) {
             return end;
@@ -136,27 +145,41 @@ final class PlainCsv extends PlainScan {
                 return end;
             }
         }
-        add(guess, from, end);
+        add(field, from, end, false);
         return end;
     }
 
-    private int quoted(TypeGuess guess, int from) {
+    private int quoted(int field, int from) {
+        boolean hasQuotes = false;
         for (int at = from; at < limit; at++) {
             at = Bytes.find(bytes, at, '"');
             if (bytes[at] != '"') {
                 linesWithin += bytes[at] == '\n' || (bytes[at] == '\r' && bytes[at + 1] != '\n') ? 1 : 0;
             } else if (bytes[++at] != '"') {
-                add(guess, from, at - 1);
+                add(field, from, at - 1, hasQuotes);
                 return at;
+            } else {
+                hasQuotes = true;
             }
         }
         return MORE;
     }
 
-    private void add(TypeGuess guess, int from, int to) {
+    private void add(int field, int from, int to, boolean hasQuotes) {
+        TypeGuess guess = guesses[field];
         if (!guess.isSettled() && (from == to || !guess.knows(Forms.of(bytes, from, to)))) {
-            guess.addField(text(from, to).replace("\"\"", "\""), lines + 1);
+            guess.addField(cell(from, to), lines + 1);
         }
+        ExtractColumn column = columns[field];
+        if (column != null && hasQuotes) {
+            column.set(extracted.row, cell(from, to));
+        } else if (column != null) {
+            column.set(extracted.row, bytes, from, to);
+        }
+    }
+
+    private String cell(int from, int to) {
+        return text(from, to).replace("\"\"", "\"");
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// JSON is plain if each line is one valid object, and each field has one spelling and one kind of values.
 final class PlainJson extends PlainScan {
@@ -19,34 +20,40 @@ final class PlainJson extends PlainScan {
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private final Map<String, Field> fields = new LinkedHashMap<>();
-    private final Field start = new Field("\n");
+    private final Field start = new Field("\n", null);
+
+    /// Where the latest backslash in a text is.
+    private int lastEscape = -1;
 
     private static final class Field {
         final byte[] quoted;
         final long firstWord;
         final long mask;
+        final @Nullable ExtractColumn column;
         final TypeGuess guess = new TypeGuess();
 
         /// The field that has followed it last.
         Field next = this;
         long line = -1;
 
-        Field(String name) {
+        Field(String name, @Nullable ExtractColumn column) {
+            this.column = column;
             quoted = ('"' + name + '"').getBytes(UTF_8);
             firstWord = Bytes.word(Arrays.copyOf(quoted, Long.BYTES), 0);
             mask = -1L >>> (Byte.SIZE * Math.max(0, Long.BYTES - quoted.length));
         }
     }
 
-    private PlainJson(boolean hasReturns) {
-        super(hasReturns);
+    private PlainJson(boolean hasReturns, Extract extract) {
+        super(hasReturns, extract);
     }
 
     /// @param content the file, or a copy of it
-    static Optional<FileContent> scan(TextFile file, Path content, boolean hasReturns) throws IOException {
+    static Optional<FileContent> scan(TextFile file, Path content, boolean hasReturns, Extract extract)
+            throws IOException {
         Map<String, TypeGuess> all = new LinkedHashMap<>();
         long lines = 0;
-        for (PlainJson range : of(content, false, () -> new PlainJson(hasReturns))) {
+        for (PlainJson range : of(content, false, extract, () -> new PlainJson(hasReturns, extract))) {
             for (Map.Entry<String, Field> each : range.fields.entrySet()) {
                 all.computeIfAbsent(each.getKey(), _ -> new TypeGuess()).addAll(each.getValue().guess, lines);
             }
@@ -92,8 +99,12 @@ final class PlainJson extends PlainScan {
                 return NOT_PLAIN;
             }
             add(field.guess, begin, end);
+            if (field.column != null) {
+                extract(field.column, begin, end);
+            }
             at = blanks(end);
         } while (bytes[at] == ',');
+        extracted.row++;
         return bytes[at] == '}' ? afterLineEnd(blanks(at + 1)) : NOT_PLAIN;
     }
 
@@ -107,7 +118,7 @@ final class PlainJson extends PlainScan {
         if (end < 0 || fields.size() > TextFile.COLUMNS_MAX) {
             return false;
         }
-        before.next = fields.computeIfAbsent(text(at + 1, end - 1), Field::new);
+        before.next = fields.computeIfAbsent(text(at + 1, end - 1), name -> new Field(name, extracted.column(name)));
         return true;
     }
 
@@ -132,6 +143,26 @@ final class PlainJson extends PlainScan {
     private void addNew(TypeGuess guess, int from, int to) throws IOException {
         try (JsonParser json = JsonReader.JSON.createParser(bytes, from, to - from)) {
             guess.addJson(json.nextToken(), json.getText(), lines + 1);
+        }
+    }
+
+    private void extract(ExtractColumn column, int from, int to) throws IOException {
+        if (bytes[from] == '{' || bytes[from] == '[' || lastEscape > from) {
+            column.set(extracted.row, decoded(from, to));
+        } else if (bytes[from] != 'n') {
+            int quote = bytes[from] == '"' ? 1 : 0;
+            column.set(extracted.row, bytes, from + quote, to - quote);
+        }
+    }
+
+    @Override
+    void endBuffer() {
+        lastEscape = -1;
+    }
+
+    private String decoded(int from, int to) throws IOException {
+        try (JsonParser json = JsonReader.JSON.createParser(bytes, from, to - from)) {
+            return json.nextToken().isStructStart() ? JsonReader.nested(json) : json.getText();
         }
     }
 
@@ -207,6 +238,7 @@ final class PlainJson extends PlainScan {
     private int string(int from) {
         int at = Bytes.find(bytes, from + 1, '\\');
         while (bytes[at] == '\\') {
+            lastEscape = at;
             int end = escape(at);
             if (end < 0) {
                 return NOT_PLAIN;

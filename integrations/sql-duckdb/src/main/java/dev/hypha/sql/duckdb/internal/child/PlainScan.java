@@ -40,10 +40,12 @@ abstract class PlainScan {
     /// Whether the last line end in the buffer is not in the file.
     boolean lacksLineEnd;
 
+    final Extract.Part extracted;
     private final boolean hasReturns;
     private boolean isLastBuffer;
 
-    PlainScan(boolean hasReturns) {
+    PlainScan(boolean hasReturns, Extract extract) {
+        this.extracted = extract.new Part();
         this.hasReturns = hasReturns;
     }
 
@@ -56,7 +58,15 @@ abstract class PlainScan {
     /// Scans a file on all processors.
     ///
     /// @return the ranges in their order; none if the file is not plain
-    static <S extends PlainScan> List<S> of(Path path, boolean hasHeader, Supplier<S> scans) throws IOException {
+    static <S extends PlainScan> List<S> of(Path path, boolean hasHeader, Extract extract, Supplier<S> scans)
+            throws IOException {
+        List<S> ranges = ranges(path, hasHeader, scans);
+        extract.finish(ranges.stream().map(each -> each.extracted).toList());
+        return ranges;
+    }
+
+    private static <S extends PlainScan> List<S> ranges(Path path, boolean hasHeader, Supplier<S> scans)
+            throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             long start = hasHeader ? nextLine(file, 0) : 0;
             int threads = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, THREADS_MAX);
@@ -120,6 +130,7 @@ abstract class PlainScan {
                 }
                 endBuffer();
                 position += done;
+                extracted.endBuffer(position >= to);
             }
             return true;
         } catch (IOException e) {

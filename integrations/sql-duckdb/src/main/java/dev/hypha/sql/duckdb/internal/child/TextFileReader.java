@@ -31,7 +31,7 @@ final class TextFileReader {
     /// Finds the types of a file that DuckDB can read itself; empty for another one.
     ///
     /// @param content the file, or a copy of it
-    static Optional<FileContent> scan(TextFile file, Path content) throws IOException {
+    static Optional<FileContent> scan(TextFile file, Path content, Extract extract) throws IOException {
         TextOptions options = file.options;
         if (options.quotes() != Quotes.DOUBLED
                 || options.timePattern().isPresent()
@@ -49,7 +49,7 @@ final class TextFileReader {
             return Optional.empty(); // packed, or in another encoding
         }
         return file.isJson()
-                ? PlainJson.scan(file, content, firstLine.endsWith("\r\n"))
-                : PlainCsv.scan(file, content, firstLine);
+                ? PlainJson.scan(file, content, firstLine.endsWith("\r\n"), extract)
+                : PlainCsv.scan(file, content, firstLine, extract);
     }
 }

@@ -15,6 +15,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -140,14 +142,19 @@ public final class ClusterFiles {
     }
 
     /// Asks the holders of a table for its columns. They read text files that are new to them.
-    public Spread describe(Session session, String table) throws InterruptedException {
+    public Spread describe(Session session, String table, Optional<Set<String>> used) throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
         Answers<FileFunctions.Description> answers;
         do {
             List<NodeId> asked = List.copyOf(isSame ? spares.subList(0, 1) : spares);
             spares.removeAll(asked);
-            answers = calls.ask(asked, _ -> FileFunctionsCalls.columns(table), timeForWork(calls.deadline()));
+            answers = calls.ask(
+                    asked,
+                    node -> Objects.requireNonNull(listings.get(node)).prepares()
+                            ? FileFunctionsCalls.prepare(table, used)
+                            : FileFunctionsCalls.columns(table),
+                    timeForWork(calls.deadline()));
         } while (answers.answered().isEmpty() && !spares.isEmpty());
         answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
         report.requireSome(table, !answers.answered().isEmpty());

@@ -47,12 +47,14 @@ final class FileFunctions {
     /// @param absent the paths of those that are configured, but do not exist here
     /// @param workers all that this one knows, because a client that has just joined may know few
     /// @param holders the workers that have had files of the tables that the query names
+    /// @param prepares whether the worker has [#prepare], which the third release lacks
     record Listing(
             Map<String, Boolean> tables,
             Map<String, String> denied,
             Map<String, String> absent,
             List<NodeId> workers,
-            Map<String, List<NodeId>> holders) {
+            Map<String, List<NodeId>> holders,
+            boolean prepares) {
         Listing {
             holders = Objects.requireNonNullElse(holders, Map.of()); // the third release sends none
         }
@@ -121,14 +123,21 @@ final class FileFunctions {
                         .toList(),
                 wanted.stream()
                         .distinct()
-                        .collect(Collectors.toMap(name -> name, Engines.of(task.runtime())::knownHolders)));
+                        .collect(Collectors.toMap(name -> name, Engines.of(task.runtime())::knownHolders)),
+                true);
     }
 
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "columns", idempotent = true)
     static Description columns(String table) throws InterruptedException {
+        return prepare(table, Optional.empty());
+    }
+
+    /// Describes a table, and lets new text files be read for a query that uses some of its columns.
+    @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare", idempotent = true)
+    static Description prepare(String table, Optional<Set<String>> used) throws InterruptedException {
         Engines engines = Engines.of(TaskContext.current().runtime());
         List<Session> borrowed = new ArrayList<>();
-        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), () -> {
+        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), used, () -> {
             borrowed.add(borrow(engines));
             return borrowed.getLast();
         })) {
@@ -155,7 +164,7 @@ final class FileFunctions {
         try {
             FileTable files = allowed(engines, table);
             try (Session session = borrow(engines);
-                    LocalTables.Lease open = engines.tables().open(files, () -> session)) {
+                    LocalTables.Lease open = engines.tables().open(files, Optional.empty(), () -> session)) {
                 ParsedQuery query = ParsedQuery.of(session, sql, Values.readList(ByteBuffer.wrap(parameters)));
                 if (!Set.of(table).containsAll(query.tables())) {
                     throw SqlException.Kind.REFUSED.because("a fragment of " + table + " reads " + query.tables());
@@ -173,7 +182,7 @@ final class FileFunctions {
                                                 .self()
                                                 .id()
                                                 .name(),
-                                        query::names));
+                                        query.columnsOf(table)));
                 return run(session, query.printed(session), engines.parts());
             }
         } catch (SqlException e) {

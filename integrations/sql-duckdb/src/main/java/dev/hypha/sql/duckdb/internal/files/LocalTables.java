@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -69,14 +70,15 @@ public final class LocalTables {
 
     /// Opens a table as its files are now.
     ///
+    /// @param used the columns that the next query uses, if they are known; it only affects the speed
     /// @param sessions is asked only if files have changed, and before any lock is taken
     /// @throws SqlException if a file cannot be read
-    public Lease open(FileTable table, Sessions sessions) throws InterruptedException {
+    public Lease open(FileTable table, Optional<Set<String>> used, Sessions sessions) throws InterruptedException {
         try {
             List<DataFile> files = DataFile.of(table);
             Slot slot = slotOf(table);
             Optional<Lease> known = ifUnchanged(slot, files);
-            return known.isPresent() ? known.get() : read(slot, table, files, sessions.get());
+            return known.isPresent() ? known.get() : read(slot, table, files, used, sessions.get());
         } catch (NoSuchFileException e) {
             throw SqlException.Kind.FILE.because(
                     "the table " + table.name() + " has no files: " + e.getFile() + " does not exist");
@@ -86,7 +88,7 @@ public final class LocalTables {
         }
     }
 
-    private Lease read(Slot slot, FileTable table, List<DataFile> files, Session session)
+    private Lease read(Slot slot, FileTable table, List<DataFile> files, Optional<Set<String>> used, Session session)
             throws IOException, InterruptedException {
         while (!slot.opening.tryLock(session.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
             // The next round finds that the deadline has passed.
@@ -100,10 +102,16 @@ public final class LocalTables {
             try (Lease earlier = latest(slot).orElse(null)) {
                 return keep(
                         slot,
-                        OpenTable.of(session, table, files, earlier == null ? List.of() : earlier.table.texts(), () -> {
-                            made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
-                            return made.getLast();
-                        }));
+                        OpenTable.of(
+                                session,
+                                table,
+                                files,
+                                used,
+                                earlier == null ? List.of() : earlier.table.texts(),
+                                () -> {
+                                    made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
+                                    return made.getLast();
+                                }));
             }
         } finally {
             slot.opening.unlock();
@@ -147,10 +155,10 @@ public final class LocalTables {
     }
 
     private synchronized void count(OpenTable table, int change) {
-        for (TextSource each : table.texts().stream().filter(TextSource::isOwn).toList()) {
-            users.merge(each.path(), change, Integer::sum);
-            users.remove(each.path(), 0);
-            deleteIfUnused(each.path());
+        for (Path each : table.texts().stream().flatMap(TextSource::ownPaths).toList()) {
+            users.merge(each, change, Integer::sum);
+            users.remove(each, 0);
+            deleteIfUnused(each);
         }
     }
 

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,13 +51,18 @@ public final class OpenTable {
     /// @param earlier what may still stand for some of the files
     /// @param newFile names a file for each further copy
     static OpenTable of(
-            Session session, FileTable table, List<DataFile> files, List<TextSource> earlier, Supplier<Path> newFile)
+            Session session,
+            FileTable table,
+            List<DataFile> files,
+            Optional<Set<String>> used,
+            List<TextSource> earlier,
+            Supplier<Path> newFile)
             throws IOException, InterruptedException {
         Set<DataFile> rest = new LinkedHashSet<>(files);
         rest.removeIf(each -> isLeftOut(each, table));
         List<TextSource> texts = new ArrayList<>();
         for (TextSource each : earlier) {
-            if (rest.containsAll(each.files()) && Files.exists(each.path())) {
+            if (rest.containsAll(each.files()) && each.paths().allMatch(Files::exists)) {
                 texts.add(
                         each instanceof PlainText plain && plain.isWorthCopying()
                                 ? plain.copied(session, newFile)
@@ -80,7 +84,7 @@ public final class OpenTable {
         for (List<DataFile> group : TextCopy.groups(unread)) {
             session.report(
                     new Progress(done, total, "reading " + group.getFirst().path()));
-            Optional<PlainText> plain = PlainText.of(session, table, group.getFirst(), newFile);
+            Optional<PlainText> plain = PlainText.of(session, table, group.getFirst(), used, newFile);
             if (plain.isEmpty()) {
                 texts.add(TextCopy.of(session, table, group, newFile.get()));
             } else {
@@ -104,7 +108,7 @@ public final class OpenTable {
     boolean standsFor(List<DataFile> now) {
         return files.equals(now)
                 && texts.stream()
-                        .allMatch(each -> Files.exists(each.path())
+                        .allMatch(each -> each.paths().allMatch(Files::exists)
                                 && !(each instanceof PlainText plain && plain.isWorthCopying()));
     }
 
@@ -125,7 +129,7 @@ public final class OpenTable {
     public List<Path> paths() {
         return Stream.concat(
                         parquet.stream().flatMap(each -> each.paths().stream()),
-                        texts.stream().map(TextSource::path))
+                        texts.stream().flatMap(TextSource::paths))
                 .toList();
     }
 
@@ -177,13 +181,17 @@ public final class OpenTable {
     }
 
     /// Returns a query of its rows, with the columns of the whole table.
-    public String select(List<Column> wanted, String node, Predicate<String> isNamed) {
+    public String select(List<Column> wanted, String node, Optional<Set<String>> used) {
         for (TextSource each : texts) {
             if (each instanceof PlainText plain) {
                 plain.reads().incrementAndGet();
             }
         }
-        return new TableView(table.name(), wanted, Optional.of(node).filter(_ -> hasOrigin), isNamed)
+        return new TableView(
+                        table.name(),
+                        wanted,
+                        Optional.of(node).filter(_ -> hasOrigin),
+                        name -> used.isEmpty() || used.get().contains(name.toLowerCase(Locale.ROOT)))
                 .of(parquet, texts);
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -28,8 +29,16 @@ import java.util.stream.Stream;
 /// A text file that DuckDB reads itself, with the types that Hypha's rules have chosen.
 ///
 /// @param path the file, or a copy if it may still grow
+/// @param extract has the texts of the extracted columns, unless there are none
 /// @param reads how many queries have read it
-record PlainText(Path path, DataFile file, FileContent content, List<String> nulls, AtomicInteger reads)
+record PlainText(
+        Path path,
+        DataFile file,
+        FileContent content,
+        List<String> nulls,
+        Path extract,
+        List<String> extracted,
+        AtomicInteger reads)
         implements TextSource {
     /// Smaller files are copied together, because each costs a query some milliseconds.
     static final long BYTES_MIN = 1 << 18;
@@ -37,16 +46,30 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
     /// A copy as Parquet costs about as much as so many queries, and makes all later ones quick.
     private static final int READS_BEFORE_COPY = 3;
 
+    private static final int EXTRACTED_MAX = 16;
+
     /// Returns empty if the file is not plain.
-    static Optional<PlainText> of(Session session, FileTable table, DataFile file, Supplier<Path> newFile)
+    static Optional<PlainText> of(
+            Session session, FileTable table, DataFile file, Optional<Set<String>> used, Supplier<Path> newFile)
             throws IOException, InterruptedException {
         if (file.size() < BYTES_MIN) {
             return Optional.empty();
         }
         Path path = file.mayGrow() ? Files.copy(file.path(), newFile.get()) : file.path();
-        return session.scan(table, file.path(), path)
+        Path extract = newFile.get();
+        // Parquet needs a column even to count rows.
+        List<String> named = used.filter(names -> names.size() <= EXTRACTED_MAX)
+                .map(names -> names.isEmpty() ? List.of(LINE) : List.copyOf(names))
+                .orElse(List.of());
+        return session.scan(table, file.path(), path, extract, named)
                 .map(content -> new PlainText(
-                        path, file, content, TextOptions.of(table.options()).nulls(), new AtomicInteger()))
+                        path,
+                        file,
+                        content,
+                        TextOptions.of(table.options()).nulls(),
+                        extract,
+                        Files.exists(extract) ? named : List.of(),
+                        new AtomicInteger()))
                 .filter(plain -> plain.columns()
                         .allMatch(each -> plain.takes(
                                 each, TextColumn.describe(each, table).type())));
@@ -75,6 +98,11 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
     @Override
     public List<FileContent> contents() {
         return List.of(content);
+    }
+
+    @Override
+    public Stream<Path> paths() {
+        return extracted.isEmpty() ? Stream.of(path) : Stream.of(path, extract);
     }
 
     boolean isWorthCopying() {
@@ -109,22 +137,38 @@ record PlainText(Path path, DataFile file, FileContent content, List<String> nul
 
     /// Returns a query with the columns of a [TextCopy].
     ///
-    /// @param isNamed the columns that the query probably needs; it only affects the speed
-    String rows(Map<String, String> parsed, Predicate<String> isNamed) {
+    /// @param isUsed the columns that the query may use
+    String rows(Map<String, String> parsed, Predicate<String> isUsed) {
         StringBuilder items = new StringBuilder(
                 "SELECT " + SqlText.literal(file.path()) + " AS " + FILE + ", NULL::BIGINT AS " + LINE);
+        boolean isExtracted = !extracted.isEmpty()
+                && columns()
+                        .map(FileColumn::name)
+                        .filter(isUsed)
+                        .allMatch(name -> extracted.contains(name.toLowerCase(Locale.ROOT)));
         Map<String, ObjectNode> groups = new TreeMap<>();
         for (FileColumn each : content.columns()) {
             String name = each.name().toLowerCase(Locale.ROOT);
             if (each.key().startsWith(FileColumn.CONSTANT)) {
                 items.append(", nullif(" + SqlText.literal(each.key().substring(1)) + ", '')");
+            } else if (isExtracted) {
+                // DuckDB drops the columns that the query does not use.
+                items.append(", CAST("
+                        + (extracted.contains(name)
+                                ? "hypha_extract.c" + extracted.indexOf(name)
+                                : "error('a column is not extracted')")
+                        + " AS " + parsed.getOrDefault(name, "VARCHAR") + ")");
             } else {
-                String group = isCsv() || isNamed.test(each.name()) ? "hypha_named" : "hypha_others";
+                String group = isCsv() || isUsed.test(each.name()) ? "hypha_named" : "hypha_others";
                 groups.computeIfAbsent(group, _ -> JsonNodeFactory.instance.objectNode())
                         .put(each.key(), parsed.getOrDefault(name, "VARCHAR"));
                 items.append(", " + group + "." + SqlText.name(each.key()));
             }
             items.append(" AS " + SqlText.name(name));
+        }
+        if (isExtracted) {
+            return items + " FROM read_parquet(" + SqlText.files(List.of(extract))
+                    + ", hive_partitioning = false) hypha_extract";
         }
         String reading = "read_csv(" + SqlText.files(List.of(path))
                 + ", auto_detect = false, hive_partitioning = false, compression = 'none', max_line_size = 300000, buffer_size = 4000000, ";

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /// Writes the query that gives the files of one node the columns of the whole table. Those that they lack are NULL.
 ///
 /// @param node its name, if the table has the columns of a row's origin
-/// @param isNamed whether the query names a column
-record TableView(String table, List<Column> wanted, Optional<String> node, Predicate<String> isNamed) {
+/// @param isUsed whether the query may use a column
+record TableView(String table, List<Column> wanted, Optional<String> node, Predicate<String> isUsed) {
     static final List<TableColumn> ORIGIN =
             List.of(new TableColumn("_node", "VARCHAR", false), new TableColumn("_file", "VARCHAR", false));
 
@@ -31,7 +31,7 @@ record TableView(String table, List<Column> wanted, Optional<String> node, Predi
             if (each instanceof PlainText plain) {
                 addCopies(copies, parts);
                 Map<String, String> parsed = plain.parsed(wanted);
-                parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, isNamed) + ")");
+                parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, isUsed) + ")");
             } else if (each instanceof TextCopy wide && wide.query().isPresent()) {
                 addCopies(copies, parts);
                 parts.add(ofTexts(wide.columns(), Set.of()) + "FROM ("

@@ -20,9 +20,14 @@ sealed interface TextSource permits TextCopy, PlainText {
     /// One for each file.
     List<FileContent> contents();
 
-    /// Whether Hypha has made [#path], and so deletes it.
-    default boolean isOwn() {
-        return !path().equals(files().getFirst().path());
+    /// All files that DuckDB may read.
+    default Stream<Path> paths() {
+        return Stream.of(path());
+    }
+
+    /// Those that Hypha has made, and so deletes.
+    default Stream<Path> ownPaths() {
+        return paths().filter(each -> !each.equals(files().getFirst().path()));
     }
 
     default Stream<FileColumn> columns() {

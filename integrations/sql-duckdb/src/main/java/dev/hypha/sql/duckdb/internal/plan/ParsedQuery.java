@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -266,5 +267,17 @@ public final class ParsedQuery {
                         .map(Long::valueOf);
             default -> Optional.empty();
         };
+    }
+
+    /// The names in lower case among which are all columns of a table that it uses; empty if it may use any.
+    public Optional<Set<String>> columnsOf(String table) {
+        return UsedColumns.names(
+                        tree,
+                        references.stream()
+                                .filter(each -> each.table().equalsIgnoreCase(table))
+                                .toList())
+                .map(names -> names.stream()
+                        .map(name -> name.toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet()));
     }
 }

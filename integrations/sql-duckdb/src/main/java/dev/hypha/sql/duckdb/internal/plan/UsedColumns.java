@@ -15,6 +15,15 @@ final class UsedColumns {
     private UsedColumns() {}
 
     static List<Column> of(JsonNode tree, List<ParsedQuery.Reference> references, List<Column> columns) {
+        return names(tree, references)
+                .map(names -> columns.stream()
+                        .filter(each -> names.contains(Trees.key(each.name())))
+                        .toList())
+                .orElse(columns);
+    }
+
+    /// Returns empty if all columns may be used.
+    static Optional<Set<String>> names(JsonNode tree, List<ParsedQuery.Reference> references) {
         Set<String> names = new HashSet<>();
         Trees.all(tree).forEach(node -> {
             Stream.of("column_names", "using_columns")
@@ -23,11 +32,7 @@ final class UsedColumns {
             JsonNode path = node.path("qualified_name").path("path"); // name.upper() looks like a function of a schema
             Iterables.stream(path).limit(Math.max(0, path.size() - 1)).forEach(name -> names.add(Trees.key(name)));
         });
-        return references.stream().anyMatch(each -> takesAll(tree, each))
-                ? columns
-                : columns.stream()
-                        .filter(each -> names.contains(Trees.key(each.name())))
-                        .toList();
+        return references.stream().anyMatch(each -> takesAll(tree, each)) ? Optional.empty() : Optional.of(names);
     }
 
     /// Whether columns are used without their names: by a star, by position, by `NATURAL`, by `PIVOT`, or as a row.

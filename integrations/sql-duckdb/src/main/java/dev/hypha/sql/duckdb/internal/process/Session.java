@@ -128,14 +128,17 @@ public final class Session implements AutoCloseable {
 
     /// Copies the text files of a table to one file of clean rows, and returns the columns of each.
     public List<FileContent> clean(FileTable table, List<Path> files, Path target) throws InterruptedException {
-        return read(Kind.CLEAN, table, files, target);
+        return read(Kind.CLEAN, table, files, target.toString());
     }
 
     /// Finds the columns of a text file, if DuckDB can read it as it is.
     ///
     /// @param content the file, or a copy of it
-    public Optional<FileContent> scan(FileTable table, Path file, Path content) throws InterruptedException {
-        return read(Kind.SCAN, table, List.of(file), content).stream().findAny();
+    /// @param extract receives the texts of the named columns, if there is room
+    public Optional<FileContent> scan(FileTable table, Path file, Path content, Path extract, List<String> named)
+            throws InterruptedException {
+        return read(Kind.SCAN, table, List.of(file), content.toString(), extract.toString(), named).stream()
+                .findAny();
     }
 
     /// The most memory that the child may use.
@@ -143,18 +146,18 @@ public final class Session implements AutoCloseable {
         return settings.memoryBytes();
     }
 
-    private List<FileContent> read(Kind kind, FileTable table, List<Path> files, Path target)
+    private List<FileContent> read(Kind kind, FileTable table, List<Path> files, Object... more)
             throws InterruptedException {
         List<FileContent> columns = new ArrayList<>();
-        List<Object> request = List.of(
+        List<Object> request = new ArrayList<>(List.of(
                 files.stream().map(Path::toString).toList(),
                 table.options().entrySet().stream()
                         .flatMap(each -> Stream.of(each.getKey(), each.getValue()))
                         .toList(),
                 table.columns().stream()
                         .flatMap(each -> Stream.of(each.name(), each.type()))
-                        .toList(),
-                target.toString());
+                        .toList()));
+        request.addAll(List.of(more));
         boolean unusedTruncated = exchange(kind, request, _ -> "", row -> columns.add(FileContent.of(row)));
         return columns;
     }
