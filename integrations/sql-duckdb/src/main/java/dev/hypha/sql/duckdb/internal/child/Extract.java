@@ -9,16 +9,16 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-/// The texts of a few columns as a Parquet file. A scan writes it in passing, so that DuckDB need not divide the rows
-/// a second time. If it cannot be written, the file does not exist. Each thread of the scan has its own [Part].
-///
-/// The numbers of the fields are those of `parquet.thrift`. Parquet's own library needs Hadoop.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
+/// The texts of a few columns as a Parquet file. A scan writes it in passing, so that DuckDB need not divide the rows
+/// a second time. If it cannot be written, the file does not exist. Each thread of the scan has its own [Part].
+///
+/// The numbers of the fields are those of `parquet.thrift`. Parquet's own library needs Hadoop.
 final class Extract implements AutoCloseable {
     static final int GROUP_ROWS = 120_000;
     private static final int GROUP_BYTES = 1 << 20;

@@ -3,10 +3,10 @@ package dev.hypha.sql.duckdb.internal.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-/// Writes one struct in Thrift's compact protocol, as the headers of Parquet have it. Fields come in rising order.
 import java.util.Arrays;
 import java.util.List;
 
+/// Writes one struct in Thrift's compact protocol, as the headers of Parquet have it. Fields come in rising order.
 final class Thrift {
     private static final int INT = 5;
     private static final int LONG = 6;
