@@ -87,6 +87,7 @@
     <module>integrations/stream-avro</module>
     <module>integrations/stream-protobuf</module>
     <module>integrations/stream-jdbc</module>
+    <module>integrations/storage-s3</module>
     <module>cli</module>
     <module>integrations/ledger-hiero</module>
     <module>samples/quickstart</module>
@@ -151,6 +152,7 @@
     <jacoco.version>0.8.15</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <jedis.version>8.0.2</jedis.version>
     <jline.version>4.6.0</jline.version>
     <jmdns.version>3.6.5</jmdns.version>

@@ -200,6 +200,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>storage-s3</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

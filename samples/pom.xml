@@ -70,6 +70,11 @@
       <artifactId>quickstart</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>storage-s3</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

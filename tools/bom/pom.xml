@@ -311,6 +311,11 @@
         <artifactId>stream-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>storage-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

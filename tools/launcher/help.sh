@@ -180,6 +180,7 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
   files [--peers] [QUERY...]
               streams over 3 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
               sessions or count-one-file
+  buckets     a stream from a bucket, against a download and the same job over files; needs weed on the PATH
   nexmark [NUMBER...]
               the queries 1 to 9 of NEXMark, against Flink
   ledger      signed writes of four members, against bare Hiero

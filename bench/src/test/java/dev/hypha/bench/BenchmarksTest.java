@@ -2,8 +2,10 @@ package dev.hypha.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hypha.bench.support.Size;
+import dev.hypha.storage.s3.LocalS3;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.nio.file.Path;
@@ -78,5 +80,12 @@ class BenchmarksTest {
             assertEquals(0, jvm.awaitExit(), jvm::output);
             assertTrue(jvm.output().contains(printed), jvm::output);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void aStreamFromABucketIsRight() throws Exception {
+        assumeTrue(LocalS3.isInstalled(), LocalS3.MISSING);
+        check("dev.hypha.bench.files.BucketSpeed", "one large file");
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -167,5 +168,14 @@ class ManifestsTest {
         String name = group.pod().named("volumes", "config").orElseThrow().text("configMap.name");
         String text = overlay.get("ConfigMap", name).map("data").get("hypha.yaml");
         return ClusterConfig.load(Files.writeString(folder.resolve("hypha.yaml"), text), variables(group));
+    }
+
+    @Test
+    void workersShareEitherAVolumeOrABucket() throws IOException {
+        for (Workload group : overlay.workers()) {
+            assertEquals(
+                    config(group).checkpoints().store().equals(Optional.of("file")),
+                    overlay.text().contains("hypha-data"));
+        }
     }
 }

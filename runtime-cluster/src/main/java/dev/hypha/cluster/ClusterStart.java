@@ -21,6 +21,7 @@ import dev.hypha.security.Authorizer;
 import dev.hypha.security.SecurityProvider;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.Libraries;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
@@ -156,6 +157,7 @@ record ClusterStart(
     private ClusterRuntime startNode(ClusterSettings settings) {
         SecurityProvider security = wires.security();
         checkPeers(security);
+        Libraries.prepare(settings.services);
         Operations operations = new Operations(ApplicationCode.read(
                 settings.applicationVersion, identity.runsCalls() ? known.functions() : List.of()));
         Map<Class<?>, Object> bound = new HashMap<>(prepared.bindings());

@@ -7,6 +7,7 @@ import dev.hypha.core.NodeServices;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.local.LocalRuntimeBuilder;
 import dev.hypha.spi.RuntimeProvider;
+import dev.hypha.spi.internal.Libraries;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +75,7 @@ public final class ConfiguredRuntime implements RuntimeProvider {
             });
         }
         change.accept(builder);
+        Libraries.prepare(config.observation().forServices());
         return withLibraries(builder.start(), config);
     }
 

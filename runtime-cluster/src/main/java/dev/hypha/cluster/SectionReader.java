@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.cluster.Settings.Setting;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
@@ -7,6 +8,7 @@ import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.EngineLibrary;
 import dev.hypha.spi.internal.Libraries;
 import dev.hypha.spi.internal.Library;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.Section;
 import java.util.HashMap;
 import java.util.List;
@@ -93,9 +95,19 @@ final class SectionReader implements Section {
             case FLAG, SWITCH -> reader.parse(setting, text, "true or false", ConfigReader::truth);
             case NUMBER -> reader.parse(setting, text, "a whole number", it -> Long.parseLong(it.replace("_", "")));
             case DURATION -> reader.parse(setting, text, "a duration such as 500ms, 5s, 2m or PT5S", Durations::parse);
-            case PATH -> reader.parse(setting, text, "a path", settings::path);
+            case PATH ->
+                namesBucket(key, text) ? Optional.of(text) : reader.parse(setting, text, "a path", settings::path);
         };
         return value.map(Object::toString);
+    }
+
+    /// Beside `store`, the key `path` is an option of that store.
+    private boolean namesBucket(DeclaredKey key, String text) {
+        return ObjectPath.is(text)
+                && key.text().equals(library.section() + ".path")
+                && typed(library.section() + ".store")
+                        .filter(store -> !StorePaths.isPath(Typed.word(store), "path"))
+                        .isPresent();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.hypha.samples.ledger.LedgerSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
 import dev.hypha.samples.stream.Auctions;
+import dev.hypha.samples.stream.BucketsSample;
 import dev.hypha.samples.stream.Components;
 import dev.hypha.samples.stream.StreamSample;
 import dev.hypha.samples.workers.QuietLog;
@@ -38,6 +39,10 @@ public final class Samples {
                     "stream",
                     "three workers count growing files exactly once, and one is killed twice",
                     StreamSample::main),
+            new Sample(
+                    "buckets",
+                    "a stream from bucket to bucket outlives all its workers (see --help)",
+                    BucketsSample::main),
             new Sample("components", "a stream of edges updates the connected components of a graph", Components::main),
             new Sample("auctions", "four queries of NEXMark: joins, ties and timers", Auctions::main),
             new Sample("quickstart", "word count on three worker processes, as hypha quickstart", Quickstart::main));

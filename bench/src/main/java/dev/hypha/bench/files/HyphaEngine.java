@@ -30,6 +30,10 @@ public final class HyphaEngine implements FileEngine {
 
     static StreamProgram program(Query query, Path input, Path output) {
         FileSource<View> files = query == Query.COUNT_CSV ? Csv.in(input) : JsonLines.in(input);
+        return program(query, files, output);
+    }
+
+    static StreamProgram program(Query query, FileSource<View> files, Path output) {
         return (in, out) ->
                 compute(query, in.events("views", View.class, files.once()).neverLeftOut(), out, output);
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /// [java.util.ServiceLoader].
 ///
 /// `memory` and `file` are always available; `rocksdb`, `redis` and `jdbc` come with the artifacts
-/// `checkpoint-rocksdb`, `checkpoint-redis` and `checkpoint-jdbc`.
+/// `checkpoint-rocksdb`, `checkpoint-redis` and `checkpoint-jdbc`, and `s3` with `storage-s3`.
 public final class CheckpointStores {
     private CheckpointStores() {}
 
@@ -53,15 +53,22 @@ public final class CheckpointStores {
         ClassLoader own = CheckpointStoreProvider.class.getClassLoader();
         Services.loadWithUnit(CheckpointStoreProvider.class).stream()
                 .sorted(Comparator.comparing(each -> !own.equals(each.getClass().getClassLoader())))
-                .forEach(each -> providers.put(each.name(), each));
+                .forEach(each ->
+                        providers.merge(each.name(), each, (first, later) -> isBuiltInS3(later) ? first : later));
         CheckpointStoreProvider provider = providers.get(name);
         if (provider == null) {
             throw new CheckpointException(
                     Kind.CONFIGURATION,
                     "there is no checkpoint store '" + name + "' on the class path; there are " + providers.keySet()
-                            + ", and the artifact checkpoint-" + name + " may have it");
+                            + ", and the artifact " + (name.equals("s3") ? "storage-" : "checkpoint-") + name
+                            + " may have it");
         }
         return provider;
+    }
+
+    /// Applications had stores of this name before Hypha had one, and keep theirs.
+    private static boolean isBuiltInS3(CheckpointStoreProvider provider) {
+        return provider.getClass().getName().startsWith("dev.hypha.storage.s3.");
     }
 
     /// Opens stores of the kind `memory`, which has no options.

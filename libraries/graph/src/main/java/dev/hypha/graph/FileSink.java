@@ -1,5 +1,11 @@
 package dev.hypha.graph;
 
+import static dev.hypha.graph.internal.ResultLines.COMPLETE;
+import static dev.hypha.graph.internal.ResultLines.NAME;
+import static dev.hypha.graph.internal.ResultLines.STAGING;
+import static dev.hypha.graph.internal.ResultLines.name;
+
+import dev.hypha.graph.internal.ResultLines;
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.NodeLog;
@@ -17,7 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,13 +45,9 @@ import java.util.stream.Stream;
 ///
 /// @param directory the directory of the files; created if it is missing
 public record FileSink(Path directory) implements GraphSink {
-    private static final String COMPLETE = "_SUCCESS";
-    private static final String STAGING = ".staging";
 
     /// Says that no job has published here yet.
     private static final String UNUSED = "unused";
-
-    private static final Pattern NAME = Pattern.compile("part-(\\d{5,})");
 
     /// Needed because a lock on a file belongs to the process, not to a thread.
     private static final Object PUBLISHING = new Object();
@@ -71,10 +72,6 @@ public record FileSink(Path directory) implements GraphSink {
                 FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 unfinished,
                 part);
-    }
-
-    private static String name(int partition) {
-        return "part-%05d".formatted(partition);
     }
 
     private Path ofJob(Part part) {
@@ -183,10 +180,7 @@ public record FileSink(Path directory) implements GraphSink {
 
         @Override
         public void write(long vertex, Object value) throws IOException {
-            out.write(Long.toString(vertex));
-            out.write(' ');
-            out.write(value.toString());
-            out.write('\n');
+            ResultLines.write(out, vertex, value);
         }
 
         @Override

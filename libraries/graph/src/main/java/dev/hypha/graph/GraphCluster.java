@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.internal.cluster.BucketFunctions;
 import dev.hypha.graph.internal.cluster.GraphMaster;
 import dev.hypha.graph.internal.cluster.GraphPlan;
 import dev.hypha.graph.internal.cluster.Statuses;
@@ -72,7 +73,8 @@ public final class GraphCluster {
     private static SubmittedJob submit(DistributedRuntime runtime, JobSpec spec, UUID submission)
             throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
-        GraphPlan plan = new GraphPlan(JobPaths.checked(spec).pinned(runtime));
+        GraphPlan plan = new GraphPlan(
+                BucketFunctions.pinned(runtime, JobPaths.checked(spec).pinned(runtime), PATIENCE));
         master.ensure(plan.checkpoints());
         String request = submission.toString().replace("-", "").substring(0, REQUEST_LENGTH);
         return new SubmittedJob(

@@ -1,5 +1,6 @@
 package dev.hypha.graph;
 
+import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.graph.internal.edges.SourceWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ public final class JobNotes {
     /// @return the warnings, one per line
     public static List<String> of(JobSpec spec) {
         List<String> notes = new ArrayList<>(onSink(spec).stream().toList());
+        if (spec.openSource() instanceof BucketEdges) {
+            return notes; // this machine may have no keys, and should download nothing
+        }
         for (String key : List.of("path", "vertices")) {
             Optional.ofNullable(spec.source().get(key))
                     .filter(path -> isMissing(spec, path))

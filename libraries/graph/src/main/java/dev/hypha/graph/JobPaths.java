@@ -1,6 +1,8 @@
 package dev.hypha.graph;
 
 import dev.hypha.checkpoint.internal.StorePaths;
+import dev.hypha.graph.internal.BucketSink;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.TypedPath;
 import java.util.Map;
 
@@ -16,9 +18,13 @@ final class JobPaths {
         if (spec.openSource() instanceof EdgeListSource pair) { // the path is only the start of the files' names
             source = pair.edges().toFile().exists() ? pair.edges().toString() : source;
         }
-        check(problems, "source.path", source);
-        check(problems, "source.vertices", spec.source().getOrDefault("vertices", ""));
-        check(problems, "sink.path", spec.sink().getOrDefault("path", ""));
+        if (!ObjectPath.is(source)) {
+            check(problems, "source.path", source);
+            check(problems, "source.vertices", spec.source().getOrDefault("vertices", ""));
+        }
+        if (!(spec.openSink() instanceof BucketSink)) {
+            check(problems, "sink.path", spec.sink().getOrDefault("path", ""));
+        }
         check(problems, "state.path", spec.state().path());
         Map<String, String> ofStore =
                 StorePaths.problems(spec.checkpoint().store(), spec.checkpoint().options());

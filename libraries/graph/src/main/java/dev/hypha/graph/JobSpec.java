@@ -5,7 +5,9 @@ import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitPart;
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.internal.BucketSink;
 import dev.hypha.graph.internal.edges.Needs;
+import dev.hypha.spi.internal.ObjectPath;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -208,8 +210,12 @@ public record JobSpec(
         return new Options("sink", values).make(options -> {
             String type = options.find(TYPE).orElse("none");
             return switch (type) {
-                case "files" ->
-                    FileSink.into(Path.of(options.only(Set.of(TYPE, PATH)).text(PATH)));
+                case "files" -> {
+                    String path = options.only(Set.of(TYPE, PATH)).text(PATH);
+                    yield ObjectPath.is(path)
+                            ? new BucketSink(Sources.object(options, PATH, path))
+                            : FileSink.into(Path.of(path));
+                }
                 case "none" -> {
                     options.only(Set.of(TYPE));
                     yield GraphSink.none();
@@ -279,6 +285,15 @@ public record JobSpec(
         /// @return this
         public Builder files(Path directory) {
             sink = withType("files", Map.of(PATH, directory.toString()));
+            return this;
+        }
+
+        /// Writes the results to objects.
+        ///
+        /// @param prefix such as `s3://bucket/ranks`; gets an object for each partition
+        /// @return this
+        public Builder objects(String prefix) {
+            sink = withType("files", Map.of(PATH, prefix));
             return this;
         }
 

@@ -1,12 +1,16 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.JobSpec.Schema;
+import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.text.TextFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Opens the source that a job names, by its `type`: `edges`, `graphalytics` or `rmat`.
 final class Sources {
@@ -26,6 +30,20 @@ final class Sources {
             return switch (type) {
                 case "edges" -> edges(options, schema);
                 case "graphalytics" -> {
+                    if (options.find(PATH).filter(ObjectPath::is).isPresent()) {
+                        String base = options.only(Set.of(TYPE, PATH, BucketEdges.ETAGS))
+                                .text(PATH);
+                        yield new BucketEdges(
+                                List.of(object(options, PATH, base + ".e"), object(options, PATH, base + ".v")),
+                                true,
+                                etags(options),
+                                schema,
+                                files -> new EdgeListSource(
+                                        Optional.of(files.getLast()),
+                                        files.getFirst(),
+                                        schema.directed(),
+                                        schema.weighted()));
+                    }
                     Path base = Path.of(options.only(Set.of(TYPE, PATH)).text(PATH));
                     yield EdgeListSource.graphalytics(base, schema.directed(), schema.weighted());
                 }
@@ -44,9 +62,13 @@ final class Sources {
         });
     }
 
-    private static TextEdges edges(Options options, Schema schema) {
+    private static GraphSource edges(Options options, Schema schema) {
         Set<String> known = new TreeSet<>(TextFormat.OPTIONS);
         known.addAll(Set.of(TYPE, PATH, "vertices", "columns", "vertex-column", "adjacency"));
+        boolean isInBucket = options.find(PATH).filter(ObjectPath::is).isPresent();
+        if (isInBucket) {
+            known.add(BucketEdges.ETAGS);
+        }
         options.only(known);
         TextFormat text = TextFormat.NUMBERS;
         for (String each : TextFormat.OPTIONS) {
@@ -63,11 +85,32 @@ final class Sources {
                 .orElse(List.of());
         EdgeFormat format =
                 new EdgeFormat(text, columns, options.find("vertex-column"), options.flag("adjacency", false));
-        return new TextEdges(
-                options.find("vertices").map(Path::of),
-                Path.of(options.text(PATH)),
-                schema.directed(),
-                schema.weighted(),
-                format);
+        List<String> keys = options.find("vertices").isPresent() ? List.of(PATH, "vertices") : List.of(PATH);
+        Function<List<Path>, GraphSource> local = files -> new TextEdges(
+                files.stream().skip(1).findFirst(), files.getFirst(), schema.directed(), schema.weighted(), format);
+        return isInBucket
+                ? new BucketEdges(
+                        keys.stream()
+                                .map(key -> object(options, key, options.text(key)))
+                                .toList(),
+                        false,
+                        etags(options),
+                        schema,
+                        local)
+                : local.apply(keys.stream().map(options::text).map(Path::of).toList());
+    }
+
+    static ObjectPath object(Options options, String key, String path) {
+        try {
+            return ObjectPath.parse(path);
+        } catch (IllegalArgumentException e) {
+            throw options.wrong(key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static List<String> etags(Options options) {
+        return options.find(BucketEdges.ETAGS)
+                .map(all -> List.of(all.split(" ", -1)))
+                .orElse(List.of());
     }
 }

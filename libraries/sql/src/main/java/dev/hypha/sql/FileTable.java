@@ -1,5 +1,6 @@
 package dev.hypha.sql;
 
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextOptions;
 import java.nio.file.Path;
@@ -43,6 +44,13 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
         } else if (path.isBlank()) {
             throw new IllegalArgumentException("the table " + name + " needs the path of a file or a folder");
         }
+        if (ObjectPath.is(path)) {
+            try {
+                var _ = ObjectPath.parse(path);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("the path of the table " + name + " " + e.getMessage(), e);
+            }
+        }
         name = name.toLowerCase(Locale.ROOT);
         columns = columns.stream().map(FileTable::checked).toList();
         options = Map.copyOf(options);
@@ -52,6 +60,11 @@ public record FileTable(String name, String path, List<Column> columns, Map<Stri
     /// Returns a table whose format and types are determined from its files.
     public static FileTable of(String name, Path path) {
         return new FileTable(name, path.toString(), List.of(), Map.of());
+    }
+
+    /// Returns a table of objects, such as `s3://bucket/sales`. It needs the artifact `storage-s3`.
+    public static FileTable inBucket(String name, String path) {
+        return new FileTable(name, path, List.of(), Map.of());
     }
 
     /// Returns this table with declared columns.

@@ -65,11 +65,19 @@ final class Packing {
 
     /// Refuses a file that is packed, or no text.
     static void requirePlain(Path file, byte[] first) {
-        String begin = HexFormat.of().formatHex(first, 0, Math.min(first.length, 16));
-        if (Stream.of(GZIP, BZIP2, XZ, ZSTD).anyMatch(way -> way.matcher(begin).lookingAt())) {
+        if (isPacked(first)) {
             throw new TextException(file + " is compressed; unpack it");
         }
-        refuseBinary(file, begin);
+        refuseBinary(file, beginOf(first));
+    }
+
+    static boolean isPacked(byte[] first) {
+        return Stream.of(GZIP, BZIP2, XZ, ZSTD)
+                .anyMatch(way -> way.matcher(beginOf(first)).lookingAt());
+    }
+
+    private static String beginOf(byte[] first) {
+        return HexFormat.of().formatHex(first, 0, Math.min(first.length, 16));
     }
 
     private static void refuseBinary(Path file, String begin) {

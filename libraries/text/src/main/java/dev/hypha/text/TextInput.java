@@ -52,4 +52,16 @@ public final class TextInput {
             throw e;
         }
     }
+
+    /// Whether some first bytes, 16 if there are as many, are those of a packed file.
+    public static boolean isPacked(byte[] first) {
+        return Packing.isPacked(first);
+    }
+
+    /// Unpacks bytes that come from elsewhere than a file. Damage causes a [TextException], also while they are read.
+    ///
+    /// @param name stands for them in messages
+    public static InputStream unpack(String name, InputStream packed) throws IOException {
+        return Packing.unpack(Path.of(name), packed);
+    }
 }

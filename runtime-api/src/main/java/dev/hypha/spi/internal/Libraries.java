@@ -109,4 +109,13 @@ public final class Libraries {
     public Optional<DeclaredMetric> metric(String name) {
         return Optional.ofNullable(metrics.get(name));
     }
+
+    /// Calls [Library#prepare] for each section that has values.
+    public static void prepare(Map<String, String> values) {
+        if (!values.isEmpty()) {
+            find().all.stream()
+                    .filter(each -> values.keySet().stream().anyMatch(key -> key.startsWith(each.section() + ".")))
+                    .forEach(each -> each.prepare(values));
+        }
+    }
 }

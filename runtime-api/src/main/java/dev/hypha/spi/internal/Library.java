@@ -31,6 +31,11 @@ public interface Library {
         return section.values();
     }
 
+    /// Applies values that hold for the whole process, before a node or a client with this section opens anything.
+    ///
+    /// @param values the result of [#check], among those of other sections
+    default void prepare(Map<String, String> values) {}
+
     /// What `hypha node` logs at its start if the section is not set.
     ///
     /// @return what the node does not do, and what to set

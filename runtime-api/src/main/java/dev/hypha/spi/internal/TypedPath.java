@@ -63,7 +63,7 @@ public final class TypedPath {
             return home;
         }
         if (!part.matches(VARIABLE)) {
-            throw refusal("'" + part + "' has no meaning in a path; use ~/, ${NAME}, or the whole path");
+            throw refusal("'" + part + "' has no meaning in a path; use ~/, ${NAME}, or the whole path" + hint(part));
         }
         String name = part.replaceAll("\\W", "");
         String value = variables.getOrDefault(name, "");
@@ -71,6 +71,10 @@ public final class TypedPath {
             throw refusal("the environment variable " + name + " is not set; set it, or write the whole path");
         }
         return value;
+    }
+
+    private static String hint(String part) {
+        return ObjectPath.is(part) ? ". For a store in a bucket, set 'store: s3'" : "";
     }
 
     private static IllegalArgumentException refusal(String why) {
@@ -84,7 +88,7 @@ public final class TypedPath {
         return special(text)
                 .filter(_ -> !isInLiteralFolder(text))
                 .map(part -> "must be a whole path on the nodes, such as /data/hypha, was '" + text + "', in which '"
-                        + part + "' would be taken literally (" + CODE + ")");
+                        + part + "' would be taken literally (" + CODE + ")" + hint(part));
     }
 
     private static Optional<String> special(String text) {

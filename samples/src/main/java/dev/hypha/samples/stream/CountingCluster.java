@@ -1,13 +1,10 @@
 package dev.hypha.samples.stream;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.samples.workers.Folders;
 import dev.hypha.samples.workers.WorkerProcess;
 import dev.hypha.samples.workers.Workers;
 import dev.hypha.stream.Count;
-import dev.hypha.stream.DataType;
 import dev.hypha.stream.Delivery;
 import dev.hypha.stream.StreamCluster;
 import dev.hypha.stream.StreamProgress;
@@ -15,7 +12,6 @@ import dev.hypha.stream.StreamSpec;
 import dev.hypha.stream.StreamStatus;
 import dev.hypha.stream.SubmittedStream;
 import dev.hypha.stream.Window;
-import dev.hypha.stream.spi.EventJson;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -24,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -32,9 +27,6 @@ import java.util.function.Predicate;
 /// Three worker processes that run [ViewsByPage] on the files of a temporary folder.
 final class CountingCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-
-    /// How the job's results differ from those of a plain loop.
-    record Comparison(int expected, long missing, long wrong, long repeated) {}
 
     final ViewFiles files;
     final ClusterRuntime client;
@@ -68,6 +60,10 @@ final class CountingCluster implements AutoCloseable {
 
     /// Waits until the job runs, and its status passes a test.
     StreamStatus await(Predicate<StreamStatus> test) throws InterruptedException {
+        return await(job, test);
+    }
+
+    static StreamStatus await(SubmittedStream job, Predicate<StreamStatus> test) throws InterruptedException {
         Instant deadline = Instant.now().plus(PATIENCE);
         for (StreamStatus status = job.status(); ; status = job.status()) {
             if (status.progress().phase() == StreamProgress.Phase.RUNNING && test.test(status)) {
@@ -93,35 +89,30 @@ final class CountingCluster implements AutoCloseable {
     /// Closes the windows, stops the job, and reads its files.
     Comparison finish() throws IOException, InterruptedException {
         files.closeWindows();
+        finish(job, files);
+        List<String> lines = new ArrayList<>();
+        try (DirectoryStream<Path> published = Files.newDirectoryStream(folder.resolve("counts"), "*.jsonl")) {
+            for (Path file : published) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return Comparison.of(files.expected(), lines);
+    }
+
+    /// Waits until the windows of all views have closed, and stops the job.
+    static void finish(SubmittedStream job, ViewFiles files) throws InterruptedException {
         Set<Count<String, Window>> expected = files.expected();
         Instant lastEnd = expected.stream()
                 .map(count -> count.window().end())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        await(status -> status.progress().steps().stream()
-                .flatMap(step -> step.nextDue().stream())
-                .anyMatch(lastEnd::isBefore));
+        await(
+                job,
+                status -> status.progress().steps().stream()
+                        .flatMap(step -> step.nextDue().stream())
+                        .anyMatch(lastEnd::isBefore));
         job.cancel();
         job.join();
-        List<Count<String, Window>> results = results();
-        Set<Count<String, Window>> different = new HashSet<>(results);
-        long right = different.stream().filter(expected::contains).count();
-        return new Comparison(
-                expected.size(), expected.size() - right, different.size() - right, results.size() - different.size());
-    }
-
-    private List<Count<String, Window>> results() throws IOException {
-        EventJson<Count<String, Window>> json =
-                new EventJson<>(DataType.of(Count.class, DataType.of(String.class), DataType.of(Window.class)));
-        List<Count<String, Window>> results = new ArrayList<>();
-        try (DirectoryStream<Path> published = Files.newDirectoryStream(folder.resolve("counts"), "*.jsonl")) {
-            for (Path file : published) {
-                Files.readAllLines(file).stream()
-                        .map(line -> line.getBytes(UTF_8))
-                        .forEach(line -> results.add(json.read(line, 0, line.length)));
-            }
-        }
-        return results;
     }
 
     private void end() {

@@ -23,7 +23,7 @@ public final class StreamSample {
         }
         QuietLog.errors();
         System.out.println("Starting three worker processes ...");
-        CountingCluster.Comparison result;
+        Comparison result;
         try (CountingCluster cluster = new CountingCluster(Delivery.EXACTLY_ONCE, 1)) {
             for (int kill = 0; kill < 2; kill++) {
                 long published = cluster.job.status().progress().published();
@@ -41,9 +41,7 @@ public final class StreamSample {
             result = cluster.finish();
             System.out.println(cluster.job.status().line());
         }
-        System.out.println(result.expected() + " counts by a plain loop: " + result.missing() + " missing, "
-                + result.wrong() + " wrong, " + result.repeated() + " repeated");
-        if (result.missing() + result.wrong() + result.repeated() > 0) {
+        if (!result.print()) {
             System.exit(1);
         }
     }

@@ -1,5 +1,7 @@
 package dev.hypha.samples.stream;
 
+import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.stream.Count;
 import dev.hypha.stream.Window;
 import java.io.IOException;
@@ -61,16 +63,21 @@ final class ViewFiles {
         }
     }
 
+    /// Turns the files into new objects.
+    void moveTo(ObjectStore store, ObjectPath prefix) throws IOException {
+        for (int file = 0; file < FILES; file++) {
+            Path path = pathOf(file);
+            store.save(prefix.resolve(written + "/" + path.getFileName()), Files.readAllBytes(path));
+            Files.delete(path);
+        }
+    }
+
     private String line(int page, Instant at) {
         return "{\"page\":\"/" + page + "\",\"user\":" + written++ + ",\"at\":\"" + at + "\"}\n";
     }
 
     private void append(int file, CharSequence text) throws IOException {
-        Files.writeString(
-                folder.resolve("server-" + file + ".jsonl"),
-                text,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        Files.writeString(pathOf(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     Set<Count<String, Window>> expected() {
@@ -80,5 +87,9 @@ final class ViewFiles {
                 .forEach(page -> expected.add(
                         new Count<>("/" + page, new Window(minute, minute.plus(Duration.ofMinutes(1))), pages[page]))));
         return expected;
+    }
+
+    private Path pathOf(int file) {
+        return folder.resolve("server-" + file + ".jsonl");
     }
 }

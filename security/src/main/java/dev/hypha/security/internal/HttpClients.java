@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /// Makes the clients with which Hypha asks HTTP servers.
@@ -44,15 +45,21 @@ public final class HttpClients {
             throws GeneralSecurityException, IOException {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(own, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust(roots), null);
+        return context;
+    }
+
+    /// What trusts some authorities, or those of the JDK if there are none.
+    public static TrustManager[] trust(Collection<? extends Certificate> roots)
+            throws GeneralSecurityException, IOException {
         KeyStore trusted = emptyStore();
         for (Certificate root : roots) {
             trusted.setCertificateEntry("root-" + trusted.size(), root);
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(roots.isEmpty() ? null : trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
+        return trust.getTrustManagers();
     }
 
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.storage.s3.LocalS3;
 import dev.hypha.system.SampleJvms;
 import dev.hypha.testkit.FreePorts;
 import dev.hypha.testkit.internal.ChildJvm;
@@ -208,5 +209,16 @@ class SamplesTest {
         assertHas(
                 SampleJvms.start(Samples.class, "durable", "--upgrade").endsWith(0),
                 "each of 100 orders is either charged and shipped once, or refunded");
+    }
+
+    @Test
+    @Timeout(400)
+    @Tag("long")
+    void bucketsHasEachResultOnce() throws Exception {
+        assumeTrue(LocalS3.isInstalled(), LocalS3.MISSING);
+        assertHas(
+                SampleJvms.start(Samples.class, "buckets").endsWith(0),
+                "kill -9 all three",
+                "0 missing, 0 wrong, 0 repeated");
     }
 }

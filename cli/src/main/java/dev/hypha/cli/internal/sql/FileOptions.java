@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.sql;
 
 import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.sql.FileTable;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class FileOptions {
             names = "--file",
             paramLabel = "NAME=PATH",
             description =
-                    "A local file, folder or pattern as a table: Parquet, CSV or JSON Lines; repeat for more. A cluster is then only asked with --peer.")
+                    "A local file, folder or pattern, or s3://bucket/prefix, as a table: Parquet, CSV or JSON Lines; repeat for more. A cluster is then only asked with --peer.")
     private List<String> files = List.of();
 
     @Option(
@@ -48,10 +49,12 @@ final class FileOptions {
         Map<String, FileTable> tables = new TreeMap<>();
         for (String each : files) {
             Matcher named = NAMED.matcher(each);
-            Path path = surroundings
-                    .folder()
-                    .resolve(TypedPath.expand(named.matches() ? named.group(2) : each, surroundings.environment()));
-            FileTable table = FileTable.of(named.matches() ? named.group(1) : nameOf(path), path);
+            String typed = named.matches() ? named.group(2) : each;
+            Path path = ObjectPath.is(typed)
+                    ? ObjectPath.localNames(typed.replaceFirst("/+$", ""))
+                    : surroundings.folder().resolve(TypedPath.expand(typed, surroundings.environment()));
+            String name = named.matches() ? named.group(1) : nameOf(path);
+            FileTable table = ObjectPath.is(typed) ? FileTable.inBucket(name, typed.strip()) : FileTable.of(name, path);
             if (tables.put(table.name(), table) != null) {
                 throw new IllegalArgumentException("--file names the table " + table.name()
                         + " twice; give their folder, or a pattern such as 'sales-*.csv'");

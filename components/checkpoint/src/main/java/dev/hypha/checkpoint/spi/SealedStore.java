@@ -111,6 +111,14 @@ public abstract class SealedStore implements CheckpointStore {
     /// @return the scopes, in any order
     protected abstract Collection<String> findScopes();
 
+    /// The scopes that have pieces, for a store that can leave out those without a prefix.
+    ///
+    /// @param prefix as for [#scopes]
+    /// @return at least the scopes with that prefix, in any order
+    protected Collection<String> findScopesBelow(String prefix) {
+        return findScopes();
+    }
+
     /// Releases all resources. Called once.
     protected abstract void release();
 
@@ -171,7 +179,7 @@ public abstract class SealedStore implements CheckpointStore {
     @Override
     public final List<String> scopes(String prefix) {
         checkOpen();
-        return findScopes().stream()
+        return findScopesBelow(prefix).stream()
                 .filter(scope -> prefix.isEmpty() || scope.equals(prefix) || scope.startsWith(prefix + '/'))
                 .distinct()
                 .sorted()

@@ -23,7 +23,7 @@ public final class JobsLibrary implements Library {
             "store",
             Kind.TEXT,
             "The store for the records of graph jobs and streams, which then continue after all nodes were down: file,"
-                    + " redis or jdbc.");
+                    + " redis, jdbc or s3.");
 
     /// For [java.util.ServiceLoader].
     public JobsLibrary() {}
@@ -41,7 +41,7 @@ public final class JobsLibrary implements Library {
     public List<DeclaredKey> keys() {
         return List.of(
                 STORE,
-                key("path", Kind.PATH, "For file: a folder that all nodes share."),
+                key("path", Kind.PATH, "For file: a folder that all nodes share. For s3: s3://bucket/prefix."),
                 key("url", Kind.TEXT, "For redis and jdbc; must not contain the user name or password."),
                 key("username", Kind.TEXT, "For redis and jdbc."),
                 key("password-file", Kind.PATH, "A file whose first line is the password."),

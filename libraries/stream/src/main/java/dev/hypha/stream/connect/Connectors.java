@@ -1,7 +1,9 @@
 package dev.hypha.stream.connect;
 
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.TypedPath;
 import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.internal.files.BucketInput;
 import dev.hypha.stream.spi.Sink;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
@@ -45,8 +47,8 @@ public final class Connectors implements StreamExtension {
                 options -> TopicSink.to(options.text("topic")));
     }
 
-    private static FileSource<?> fileSource(
-            Options options, Function<Path, FileSource<?>> in, List<String> textOptions) {
+    private static <T> FileSource<?> fileSource(
+            Options options, Function<Path, FileSource<T>> in, List<String> textOptions) {
         String path = options.text("path");
         String pattern = options.text("pattern", "");
         int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
@@ -66,7 +68,11 @@ public final class Connectors implements StreamExtension {
             }
         }
         checkPath(options, path);
-        FileSource<?> all = in.apply(Path.of(path)).format(text);
+        FileSource<?> all = (ObjectPath.is(path)
+                        ? FileSource.inBucket(path, in)
+                                .listedEvery(options.duration("list-every", BucketInput.DEFAULT_PERIOD))
+                        : in.apply(Path.of(path)))
+                .format(text);
         FileSource<?> source = pattern.isEmpty() ? all : all.matching(pattern);
         if (options.value("subfolders").isPresent()) {
             source = source.subfolders(options.flag("subfolders", false));
@@ -80,7 +86,7 @@ public final class Connectors implements StreamExtension {
     private static Sink<?> fileSink(Options options) {
         String path = options.text("path");
         checkPath(options, path);
-        FileSink<?> sink = FileSink.into(Path.of(path));
+        FileSink<?> sink = ObjectPath.is(path) ? FileSink.intoBucket(path) : FileSink.into(Path.of(path));
         return switch (format(options, List.of(JSON, "csv", "text"))) {
             case "csv" -> options.flag("escape-formulas", true) ? sink.asCsv() : sink.asCsvForPrograms();
             case "text" -> sink.asText();
@@ -113,8 +119,14 @@ public final class Connectors implements StreamExtension {
     }
 
     private static void checkPath(Options options, String path) {
+        if (ObjectPath.is(path)) {
+            return;
+        }
         if (path.startsWith("~/") || path.contains("://")) { // also if such a folder exists
-            options.problem("path", "must be a path on the workers, such as /data/views, was '" + path + "'");
+            options.problem(
+                    "path",
+                    "must be a path on the workers, such as /data/views, was '" + path + "'"
+                            + (path.contains("://") ? "; a bucket is named like s3://bucket/views" : ""));
         } else {
             TypedPath.problem(path).ifPresent(problem -> options.problem("path", problem));
         }

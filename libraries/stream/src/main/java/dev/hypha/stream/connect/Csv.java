@@ -8,6 +8,11 @@ import java.nio.file.Path;
 public final class Csv {
     private Csv() {}
 
+    /// Follows an object, or all below a prefix such as `s3://bucket/logs`. It needs the artifact `storage-s3`.
+    public static <T> FileSource<T> inBucket(String path) {
+        return FileSource.inBucket(path, Csv::in);
+    }
+
     /// Follows a file, or the files of a folder.
     public static <T> FileSource<T> in(Path path) {
         return new FileSource<>(path, CsvFormat::new);

@@ -1,7 +1,11 @@
 package dev.hypha.stream.connect;
 
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.EventFormat;
+import dev.hypha.stream.internal.files.BucketInput;
+import dev.hypha.stream.internal.files.BucketReader;
+import dev.hypha.stream.internal.files.Buckets;
 import dev.hypha.stream.internal.files.FileFormat;
 import dev.hypha.stream.internal.files.FileSettings;
 import dev.hypha.stream.internal.files.FolderReader;
@@ -10,7 +14,10 @@ import dev.hypha.stream.spi.Source;
 import dev.hypha.text.TextFormat;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +27,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each line is read once, also if its file grows, is renamed, rotated, packed with gzip or uploaded again. Each file
 /// has its own event time, and is read by one worker. All workers must see the same folder. A file must stay there
-/// until a checkpoint has followed its last line.
+/// until a checkpoint has followed its last line. `docs/buckets.md` says how a source in a bucket differs.
 public final class FileSource<T> implements Source<T> {
     interface Formats<T> {
         FileFormat<T> of(DataType<T> type, FileSettings settings);
@@ -30,12 +37,22 @@ public final class FileSource<T> implements Source<T> {
 
     private final FileSettings settings;
     private final Formats<T> formats;
+    private final Optional<BucketInput> bucket;
 
     FileSource(Path path, Formats<T> formats) {
-        this(FileSettings.of(path), formats);
+        this(FileSettings.of(path), formats, Optional.empty());
     }
 
-    private FileSource(FileSettings settings, Formats<T> formats) {
+    /// @param in makes the source of a folder
+    static <T> FileSource<T> inBucket(String text, Function<Path, FileSource<T>> in) {
+        ObjectPath path = Buckets.parse(text);
+        FileSource<T> files = in.apply(Buckets.standIn(path)).subfolders(true);
+        return new FileSource<>(
+                files.settings, files.formats, Optional.of(new BucketInput(path, BucketInput.DEFAULT_PERIOD)));
+    }
+
+    private FileSource(FileSettings settings, Formats<T> formats, Optional<BucketInput> bucket) {
+        this.bucket = bucket;
         this.settings = settings;
         this.formats = formats;
     }
@@ -43,45 +60,53 @@ public final class FileSource<T> implements Source<T> {
     /// Reads only the files whose names match a glob, such as `*.jsonl`. By default all are read, except names that
     /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
     public FileSource<T> matching(String pattern) {
-        return new FileSource<>(settings.matching(pattern), formats);
+        return new FileSource<>(settings.matching(pattern), formats, bucket);
     }
 
     /// Sets whether the files of all subfolders are read, or of none. By default only those of folders that are named
     /// like `day=2026-03-01` are.
     public FileSource<T> subfolders(boolean all) {
-        return new FileSource<>(settings.withSubfolders(all), formats);
+        return new FileSource<>(settings.withSubfolders(all), formats, bucket);
     }
 
     /// Sets whether a file such as `a (1).csv` or `a.csv.bak` has events of its own although it repeats `a.csv`. By
     /// default the lines that both have are read once.
     public FileSource<T> readCopies(boolean reads) {
-        return new FileSource<>(settings.withCopies(reads), formats);
+        return new FileSource<>(settings.withCopies(reads), formats, bucket);
     }
 
     /// Reads a file again from its top when it was edited.
     @Override
     public FileSource<T> asTable() {
-        return new FileSource<>(settings.asTable(), formats);
+        return new FileSource<>(settings.asTable(), formats, bucket);
     }
 
     /// Ends the input at the current end of the files. Their last lines need no line end.
     public FileSource<T> once() {
-        return new FileSource<>(settings.once(), formats);
+        return new FileSource<>(settings.once(), formats, bucket);
     }
 
     /// Sets what is not to be detected, as in `TextFormat.OPEN.with("encoding", "windows-1252")`.
     public FileSource<T> format(TextFormat text) {
-        return new FileSource<>(settings.with(text), formats);
+        return new FileSource<>(settings.with(text), formats, bucket);
     }
 
     /// Sets other names of fields, and how times are written.
     public FileSource<T> values(EventFormat values) {
-        return new FileSource<>(settings.with(values), formats);
+        return new FileSource<>(settings.with(values), formats, bucket);
+    }
+
+    /// Sets the pause between two listings of a bucket, 10 s by default. It has no effect on a folder.
+    public FileSource<T> listedEvery(Duration period) {
+        if (!period.isPositive()) {
+            throw new IllegalArgumentException("the pause between listings must be positive, was " + period);
+        }
+        return new FileSource<>(settings, formats, bucket.map(input -> new BucketInput(input.path(), period)));
     }
 
     @Override
     public String kind() {
-        return Marks.SOURCE_KIND;
+        return bucket.isPresent() ? BucketReader.SOURCE_KIND : Marks.SOURCE_KIND;
     }
 
     @Override
@@ -92,6 +117,7 @@ public final class FileSource<T> implements Source<T> {
     @Override
     public void check(DataType<T> type) {
         formats.of(type, settings);
+        bucket.ifPresent(input -> Buckets.check(store -> store.checkReading(input.path())));
     }
 
     @Override
@@ -108,6 +134,9 @@ public final class FileSource<T> implements Source<T> {
     }
 
     Source.Reader<T> open(Source.Context<T> context, LongSupplier millis, Consumer<String> log) throws IOException {
+        if (bucket.isPresent()) {
+            return new BucketReader<>(bucket.get(), settings, () -> formats.of(context.type(), settings), context, log);
+        }
         return new FolderReader<>(
                 settings.with(context.type().defaults()), formats.of(context.type(), settings), context, millis, log);
     }

@@ -11,6 +11,11 @@ import java.nio.file.Path;
 public final class JsonLines {
     private JsonLines() {}
 
+    /// Follows an object, or all below a prefix such as `s3://bucket/logs`. It needs the artifact `storage-s3`.
+    public static <T> FileSource<T> inBucket(String path) {
+        return FileSource.inBucket(path, JsonLines::in);
+    }
+
     /// Follows a file, or the files of a folder.
     public static <T> FileSource<T> in(Path path) {
         return new FileSource<>(path, (type, settings) -> FileFormat.of(new JsonDecoder<>(type, settings.values())));

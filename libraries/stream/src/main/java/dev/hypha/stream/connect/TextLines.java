@@ -8,6 +8,11 @@ import java.nio.file.Path;
 public final class TextLines {
     private TextLines() {}
 
+    /// Follows an object, or all below a prefix such as `s3://bucket/logs`. It needs the artifact `storage-s3`.
+    public static FileSource<String> inBucket(String path) {
+        return FileSource.inBucket(path, TextLines::in);
+    }
+
     /// Follows a file, or the files of a folder.
     public static FileSource<String> in(Path path) {
         return new FileSource<>(path, (type, _) -> FileFormat.of(LineDecoder.text(type)));

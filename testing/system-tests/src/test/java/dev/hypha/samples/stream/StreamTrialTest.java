@@ -48,13 +48,12 @@ class StreamTrialTest {
                         + List.of("worker", "driver", "master").get(kill % 3) + " on " + node + " at " + status.line());
                 cluster.kill(node);
             }
-            CountingCluster.Comparison result = cluster.finish();
+            Comparison result = cluster.finish();
             System.out.println(delivery.word() + ", seed " + Trial.SEED + ": " + result);
             assertEquals(
                     cluster.files.written(), cluster.job.status().progress().events());
             assertEquals(
-                    new CountingCluster.Comparison(
-                            result.expected(), 0, 0, delivery == Delivery.EXACTLY_ONCE ? 0 : result.repeated()),
+                    new Comparison(result.expected(), 0, 0, delivery == Delivery.EXACTLY_ONCE ? 0 : result.repeated()),
                     result);
         }
     }

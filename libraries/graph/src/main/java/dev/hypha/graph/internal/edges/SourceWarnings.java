@@ -3,6 +3,9 @@ package dev.hypha.graph.internal.edges;
 import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.TextEdges;
+import dev.hypha.spi.internal.ObjectCopies;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Finds what a job leaves out of its files. Each worker scans them several times, so the warnings do not come from
@@ -15,11 +18,24 @@ public final class SourceWarnings {
 
     /// Looks at the files of a source, as far as this machine has them. Errors are left to the workers.
     public static List<String> of(GraphSource source) {
+        if (source instanceof BucketEdges objects) {
+            return ofCopies(objects);
+        }
         List<String> warnings = switch (source) {
             case TextEdges files -> new EdgeReader(files).warnings();
             case EdgeListSource files -> EdgeReader.of(files).warnings();
             default -> List.of();
         };
         return warnings.stream().map(warning -> CODE + " " + warning).toList();
+    }
+
+    private static List<String> ofCopies(BucketEdges objects) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            objects.withCopies(copies -> of(copies).forEach(each -> warnings.add(ObjectCopies.withObjects(each))));
+        } catch (IOException e) {
+            // The workers meet the same error.
+        }
+        return warnings;
     }
 }

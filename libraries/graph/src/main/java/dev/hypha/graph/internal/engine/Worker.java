@@ -23,6 +23,7 @@ import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.internal.shards.Shard;
 import dev.hypha.graph.internal.shards.StepScope;
 import dev.hypha.jobs.internal.StorePatience;
+import dev.hypha.spi.internal.ObjectStoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -115,6 +116,11 @@ public final class Worker implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (Thread.interrupted()) {
                 throw interrupted("worker " + assignment.worker() + " was to " + Descriptions.of(command), e);
+            }
+            if (e.getCause() instanceof ObjectStoreException store
+                    && store.kind() == ObjectStoreException.Kind.UNAVAILABLE
+                    && e instanceof GraphException) {
+                throw new CheckpointException(CheckpointException.Kind.UNAVAILABLE, "a bucket is not available", store);
             }
             if (e instanceof RuntimeException known) {
                 throw known;

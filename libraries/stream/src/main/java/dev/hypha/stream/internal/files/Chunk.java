@@ -22,7 +22,7 @@ final class Chunk<T> {
     /// Rows that begin here or later belong to the next chunk.
     final int rowsEnd;
 
-    private final Head<T> head;
+    final Head<T> head;
     private final Deque<Rows<T>> decoded = new ArrayDeque<>();
 
     /// Reads from an offset on, and the bytes before it that a [Mark] covers.

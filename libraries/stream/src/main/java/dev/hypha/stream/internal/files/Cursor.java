@@ -2,14 +2,12 @@ package dev.hypha.stream.internal.files;
 
 import dev.hypha.stream.Broken;
 import dev.hypha.stream.Columns;
-import dev.hypha.stream.StreamException;
 import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// Reads one file from its [Mark] on. Between reads it has no buffer, unless the file is compressed or [ReadAhead]
 /// has parts of it. Each read includes the bytes that the mark covers, so it never continues in other content.
 final class Cursor<T> implements Source.Partition<T>, Closeable {
-    private static final int CHUNK_MIN = 1 << 14;
-    private static final int CHUNK_MAX = 3 << 17;
 
     final Head<T> head;
     /// Whether the file may grow.
@@ -318,63 +314,16 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
             ahead.forget(this);
             return;
         }
-        int first = at;
-        Lines lines = head.lines();
-        boolean isFinal = until == limit && !follows;
-        boolean isInLongLine = mark.isInLongLine();
-        if (isInLongLine) {
-            int end = lines.end(bytes, at, to);
-            isInLongLine = end == to;
-            at = isInLongLine ? to - (to - at) % lines.width : end + lines.width;
-        }
-        int rows = 0;
-        for (at = lines.begin(bytes, at, to); at < chunk.rowsEnd && rows < Columns.ROWS && !isInLongLine; ) {
-            Chunk.Rows<T> usual = chunk.usualRows(at);
-            if (usual.to() > at) {
-                usual.events().forEach(out::emit);
-                rows += usual.events().size();
-                at = lines.begin(bytes, usual.to(), to);
-                continue;
-            }
-            boolean isFull = to - at >= Lines.LENGTH_MAX;
-            int end = head.rowEnd(bytes, at, to, isFinal || isFull);
-            if (end == to && isFull) {
-                out.broken(broken(file, base + at, Lines.TOO_LONG, Arrays.copyOfRange(bytes, at, at + Lines.SAMPLE)));
-                isInLongLine = true;
-            } else if (end < to
-                    || isFinal
-                    || (until == limit && head.decoder().isWhole(lines.lenient(bytes, at, to)))) {
-                Optional<T> event = Optional.empty();
-                try {
-                    event = lines.decode(bytes, at, end, head.decoder());
-                } catch (IllegalArgumentException e) {
-                    out.broken(broken(
-                            file, base + at, String.valueOf(e.getMessage()), Arrays.copyOfRange(bytes, at, end)));
-                } catch (LineDecoder.RestUnreadable e) {
-                    throw new StreamException(
-                            StreamException.Kind.INPUT,
-                            origin(file, base + at) + " cannot be read: " + e.getMessage() + ", and resume the job");
-                }
-                Optional<String> doubt = event.flatMap(_ -> head.decoder().doubt());
-                if (doubt.isPresent()) {
-                    warnings.warn(origin(file, base + at) + " " + doubt.get());
-                }
-                event.ifPresent(out::emit);
-            } else {
-                break;
-            }
-            at = lines.after(bytes, end, to);
-            rows++;
-        }
-        if (rows > 0) {
-            chunkLength = Math.clamp((at - first) * (Columns.ROWS + 64L) / rows, CHUNK_MIN, CHUNK_MAX) & -Integer.BYTES;
-        }
-        mark = mark.after(head.hash(), bytes, first, at, isInLongLine);
-        searched = until == limit && rows < Columns.ROWS ? limit : mark.offset();
-    }
-
-    private Broken broken(OpenFile file, long offset, String reason, byte[] bytes) throws IOException {
-        return Broken.of(origin(file, offset), reason, bytes);
+        ChunkRows<T> read = new ChunkRows<>(
+                chunk,
+                at,
+                mark.isInLongLine(),
+                new ChunkRows.Target<>(
+                        events -> events.forEach(out::emit), out::broken, offset -> origin(file, offset), warnings));
+        read.read(until != limit ? ChunkRows.Rest.MORE : follows ? ChunkRows.Rest.OPEN : ChunkRows.Rest.NONE);
+        chunkLength = read.nextLength(chunkLength);
+        mark = mark.after(head.hash(), bytes, at, read.at, read.isInLongLine);
+        searched = until == limit && read.rows < Columns.ROWS ? limit : mark.offset();
     }
 
     private String origin(OpenFile file, long offset) throws IOException {

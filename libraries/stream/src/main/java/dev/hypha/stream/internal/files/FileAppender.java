@@ -72,11 +72,15 @@ public final class FileAppender<T> implements Sink.Writer<T> {
         }
     }
 
+    static String newName(String lane, Instant now, LineEncoder<?> encoder) {
+        return lane + "-" + TIME.format(now) + "-"
+                + UUID.randomUUID().toString().substring(0, 8) + encoder.extension();
+    }
+
     private Target begin() throws IOException {
         AppendLock.repairAbandoned(folder);
         Instant now = Instant.now();
-        String name = lane + "-" + TIME.format(now) + "-"
-                + UUID.randomUUID().toString().substring(0, 8) + encoder.extension();
+        String name = newName(lane, now, encoder);
         Path path = folder.path().resolve(name);
         AppendLock lock = AppendLock.take(folder, name).orElseThrow(() -> new IOException(path + " cannot be locked"));
         try {

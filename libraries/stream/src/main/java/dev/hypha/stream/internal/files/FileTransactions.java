@@ -1,7 +1,5 @@
 package dev.hypha.stream.internal.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.spi.internal.AtomicFiles;
 import dev.hypha.stream.spi.TransactionalSink;
 import java.io.FileOutputStream;
@@ -106,8 +104,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
 
     private void write(Path draft, Iterable<T> results) throws IOException {
         try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
-            out.write(encoder.header().getBytes(UTF_8));
-            encoder.write(results, out);
+            encoder.writeFile(results, out);
             out.getFD().sync();
         } catch (IOException | RuntimeException e) {
             Files.deleteIfExists(draft);
@@ -125,9 +122,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
         if (Files.exists(last.in(own, DRAFT))) {
             // The marker must be on disk before its results show, or they are published again after a power failure.
             AtomicFiles.flushFolder(own);
-            move(
-                    last.in(own, DRAFT),
-                    folder.path().resolve(String.format(Locale.ROOT, "%s-%010d%s", lane, last.number, last.extension)));
+            move(last.in(own, DRAFT), folder.path().resolve(nameOf(lane, last.number, last.extension)));
             AtomicFiles.flushFolder(folder.path());
         }
         for (CommitName draft : CommitName.among(names, DRAFT).toList()) {
@@ -136,6 +131,10 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
             }
         }
         return last;
+    }
+
+    static String nameOf(String lane, long number, String extension) {
+        return String.format(Locale.ROOT, "%s-%010d%s", lane, number, extension);
     }
 
     /// Renames a file, unless another writer has done so.

@@ -1,7 +1,6 @@
 package dev.hypha.stream.internal.files;
 
 import dev.hypha.stream.StreamException;
-import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
 import java.io.IOException;
@@ -39,14 +38,6 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     /// A larger one is listed after a pause of a millisecond for so many files.
     private static final int FILES_PER_MILLI = 10;
-
-    /// A partition without events, which only holds event time back.
-    private record Placeholder<T>(String id, String name, Supply supply) implements Source.Partition<T> {
-        @Override
-        public Supply read(Emitter<T> out) {
-            return supply;
-        }
-    }
 
     private final FileSettings settings;
     private final PathMatcher names;

@@ -52,4 +52,10 @@ public record LineEncoder<T>(String extension, String header, Piece<T> piece) {
             lines.writeTo(out);
         }
     }
+
+    /// Writes the header, and then results.
+    void writeFile(Iterable<T> results, OutputStream out) throws IOException {
+        out.write(header.getBytes(UTF_8));
+        write(results, out);
+    }
 }

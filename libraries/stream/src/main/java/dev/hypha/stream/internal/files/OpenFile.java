@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /// The text of a file, by its offsets.
-sealed interface OpenFile extends Closeable permits PlainFile, GzipFile {
+sealed interface OpenFile extends Closeable permits PlainFile, GzipFile, ObjectText {
     /// The bytes between two offsets; fewer if the text ends before.
     byte[] read(long from, long to) throws IOException;
 

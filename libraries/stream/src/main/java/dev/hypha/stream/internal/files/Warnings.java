@@ -17,7 +17,7 @@ final class Warnings {
         this.millis = millis;
     }
 
-    void warn(String sentence) {
+    synchronized void warn(String sentence) {
         long now = Math.floorDiv(millis.getAsLong(), 60_000);
         count = now == minute ? count + 1 : 1;
         minute = now;

@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.plan;
 
 import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.files.Buckets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,8 @@ public final class Feedback {
                     .distinct()
                     .filter(input -> plan.source(input).wouldRead(written))
                     .forEach(input -> loops.add("the " + input.label() + " reads the results of the " + output.label()
-                            + " again; write them to another folder than " + written.getParent())));
+                            + " again; write them to another folder than "
+                            + Buckets.withBuckets(String.valueOf(written.getParent())))));
         }
         return loops;
     }

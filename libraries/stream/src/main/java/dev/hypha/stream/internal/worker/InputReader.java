@@ -6,6 +6,7 @@ import dev.hypha.stream.DataType;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.ColumnArrays;
 import dev.hypha.stream.internal.data.Erasure;
+import dev.hypha.stream.internal.files.BucketReader;
 import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint.Latest;
@@ -190,6 +191,10 @@ final class InputReader implements Emitter<Object>, Closeable {
         Map<String, Latest> times = new HashMap<>(restored);
         partitions.forEach((id, state) -> times.put(id, state.latest));
         return new Position(reader.position(), times, Optional.of(runner.defaults())).bytes();
+    }
+
+    Optional<BucketReader<?>> bucket() {
+        return reader instanceof BucketReader<?> bucket ? Optional.of(bucket) : Optional.empty();
     }
 
     void committed() {

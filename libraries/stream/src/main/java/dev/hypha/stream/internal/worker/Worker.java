@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.worker;
 
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
+import dev.hypha.stream.internal.files.BucketReader;
 import dev.hypha.stream.internal.operator.Partitions;
 import dev.hypha.stream.internal.plan.InputRules;
 import dev.hypha.stream.internal.plan.Plan;
@@ -12,6 +13,7 @@ import dev.hypha.stream.internal.state.ChunkWriter;
 import dev.hypha.stream.internal.state.LoggedState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,7 @@ public final class Worker implements AutoCloseable {
     private final List<List<StepRunner>> awaited = new ArrayList<>();
 
     private final List<InputReader> inputs = new ArrayList<>();
+    private final List<BucketReader<?>> buckets = new ArrayList<>();
     private @Nullable FutureTask<Checkpoint.Share> storing;
     private boolean isUnfinished;
     private long begun;
@@ -72,6 +75,7 @@ public final class Worker implements AutoCloseable {
             worker.restoreState();
             context.job().plan().steps().forEach(worker::addRunner);
             worker.openInputs(positions);
+            worker.inputs.forEach(each -> each.bucket().ifPresent(worker.buckets::add));
             return worker;
         } catch (RuntimeException | Error e) {
             worker.close();
@@ -138,9 +142,9 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /// The number of keyed steps.
+    /// The number of keyed steps, and of the inputs from buckets, whose listings follow them.
     public int stages() {
-        return stages.size();
+        return stages.size() + buckets.size();
     }
 
     /// Begins a round, and reads until its time is over or the inputs have no more.
@@ -170,6 +174,10 @@ public final class Worker implements AutoCloseable {
 
     /// The mail of a stage for each worker, including this one.
     public List<byte[]> send(int stage) {
+        if (stage >= stages.size()) {
+            List<byte[]> shares = buckets.get(stage - stages.size()).send();
+            return shares.isEmpty() ? Collections.nCopies(context.workers(), new byte[0]) : shares;
+        }
         StepRunner runner = stages.get(stage);
         // Partial results are only stored by their owners, so all are sent before a checkpoint.
         runner.perform(() -> runner.keyed()
@@ -186,6 +194,10 @@ public final class Worker implements AutoCloseable {
     /// the event time of this stage stays, or they would be late. Nor does it pass the events that an earlier
     /// step of any worker handles in the background.
     public void receive(int stage, List<byte[]> mail) {
+        if (stage >= stages.size()) {
+            mail.stream().filter(share -> share.length > 0).forEach(buckets.get(stage - stages.size())::receive);
+            return;
+        }
         List<ByteReader> readers = mail.stream().map(ByteReader::new).toList();
         long allowed = roundState.round.eventTime();
         for (ByteReader in : readers) {

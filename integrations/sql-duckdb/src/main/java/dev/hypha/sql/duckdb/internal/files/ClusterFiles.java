@@ -84,6 +84,14 @@ public final class ClusterFiles {
     /// Whether any holder of a table has all its rows. Holders must agree on that, because rows would otherwise be
     /// lost or doubled.
     public boolean isSameOnAll(String table) {
+        List<String> buckets = listings.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.buckets().get(table)))
+                .toList();
+        if (buckets.size() > 1
+                && buckets.size() == holders(table).size()
+                && Set.copyOf(buckets).size() == 1) {
+            return true;
+        }
         Set<Boolean> declared = listings.values().stream()
                 .flatMap(each -> Stream.ofNullable(each.tables().get(table)))
                 .collect(Collectors.toSet());

@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.text.internal.UnfinishedFiles;
@@ -54,7 +55,7 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
 
     /// Returns true also if that cannot be found out, so that reading then says why.
     static boolean exists(FileTable table) {
-        return !Files.notExists(topOf(table));
+        return ObjectPath.is(table.path()) || !Files.notExists(topOf(table));
     }
 
     /// A glob has slashes on Windows too.
@@ -68,7 +69,7 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
     }
 
     /// Where the first name with a wildcard begins; -1 if the path is meant as it is.
-    private static int patternStart(FileTable table) {
+    static int patternStart(FileTable table) {
         Matcher wildcard = WILDCARD.matcher(table.path());
         return wildcard.find() && !new File(table.path()).exists()
                 ? withSlashes(table).lastIndexOf('/', wildcard.start()) + 1
@@ -106,10 +107,7 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
                                     attributes.lastModifiedTime(),
                                     String.valueOf(attributes.fileKey())));
                 }
-                if (found.size() > FILES_MAX) {
-                    throw SqlException.Kind.FILE.because("the table " + table.name() + " has more than " + FILES_MAX
-                            + " files; choose some by a pattern");
-                }
+                requireFew(table, found.size());
                 return FileVisitResult.CONTINUE;
             }
 
@@ -126,6 +124,13 @@ record DataFile(Path path, long size, FileTime changed, String identity) {
             }
         });
         return List.copyOf(found.values());
+    }
+
+    static void requireFew(FileTable table, int files) {
+        if (files > FILES_MAX) {
+            throw SqlException.Kind.FILE.because(
+                    "the table " + table.name() + " has more than " + FILES_MAX + " files; choose some by a pattern");
+        }
     }
 
     boolean isParquet() throws IOException {

@@ -9,6 +9,7 @@ import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Access;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.plan.ParsedQuery;
@@ -48,14 +49,17 @@ final class FileFunctions {
     /// @param workers all that this one knows, because a client that has just joined may know few
     /// @param holders the workers that have had files of the tables that the query names
     /// @param prepares whether the worker has [#prepare], which the third release lacks
+    /// @param buckets the paths of the tables that are in buckets
     record Listing(
             Map<String, Boolean> tables,
             Map<String, String> denied,
             Map<String, String> absent,
             List<NodeId> workers,
             Map<String, List<NodeId>> holders,
-            boolean prepares) {
+            boolean prepares,
+            Map<String, String> buckets) {
         Listing {
+            buckets = Objects.requireNonNullElse(buckets, Map.of());
             holders = Objects.requireNonNullElse(holders, Map.of()); // the third release sends none
         }
     }
@@ -124,7 +128,10 @@ final class FileFunctions {
                 wanted.stream()
                         .distinct()
                         .collect(Collectors.toMap(name -> name, Engines.of(task.runtime())::knownHolders)),
-                true);
+                true,
+                settings.tables().values().stream()
+                        .filter(each -> tables.containsKey(each.name()) && ObjectPath.is(each.path()))
+                        .collect(Collectors.toMap(FileTable::name, FileTable::path)));
     }
 
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "columns", idempotent = true)

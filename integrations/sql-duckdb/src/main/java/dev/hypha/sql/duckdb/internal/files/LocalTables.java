@@ -1,5 +1,7 @@
 package dev.hypha.sql.duckdb.internal.files;
 
+import dev.hypha.spi.internal.ObjectCopies;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.process.Session;
@@ -48,6 +50,7 @@ public final class LocalTables {
     /// A table whose copies stay until this is closed.
     public final class Lease implements AutoCloseable {
         private final OpenTable table;
+        private Optional<ObjectCopies> downloads = Optional.empty();
 
         private Lease(OpenTable table) {
             this.table = table;
@@ -61,6 +64,7 @@ public final class LocalTables {
         @Override
         public void close() {
             count(table, -1);
+            downloads.ifPresent(ObjectCopies::close);
         }
     }
 
@@ -74,17 +78,24 @@ public final class LocalTables {
     /// @param sessions is asked only if files have changed, and before any lock is taken
     /// @throws SqlException if a file cannot be read
     public Lease open(FileTable table, Optional<Set<String>> used, Sessions sessions) throws InterruptedException {
+        Optional<BucketFiles> objects = Optional.empty();
         try {
-            List<DataFile> files = DataFile.of(table);
+            objects = ObjectPath.is(table.path()) ? Optional.of(BucketFiles.of(table)) : Optional.empty();
+            List<DataFile> files = objects.isPresent() ? objects.get().files() : DataFile.of(table);
             Slot slot = slotOf(table);
             Optional<Lease> known = ifUnchanged(slot, files);
-            return known.isPresent() ? known.get() : read(slot, table, files, used, sessions.get());
+            Lease lease = known.isPresent() ? known.get() : read(slot, table, files, used, sessions.get());
+            lease.downloads = objects.map(BucketFiles::copies);
+            objects = Optional.empty();
+            return lease;
         } catch (NoSuchFileException e) {
             throw SqlException.Kind.FILE.because(
                     "the table " + table.name() + " has no files: " + e.getFile() + " does not exist");
         } catch (IOException | IllegalArgumentException e) { // the second for a wrong pattern or path
             throw SqlException.Kind.FILE.because(
                     "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + e);
+        } finally {
+            objects.ifPresent(unused -> unused.copies().close());
         }
     }
 

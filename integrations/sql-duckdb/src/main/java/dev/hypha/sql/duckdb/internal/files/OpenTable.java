@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.Progress;
+import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -82,8 +84,10 @@ public final class OpenTable {
         long done = 0;
         long total = unread.stream().mapToLong(DataFile::size).sum();
         for (List<DataFile> group : TextCopy.groups(unread)) {
-            session.report(
-                    new Progress(done, total, "reading " + group.getFirst().path()));
+            session.report(new Progress(
+                    done,
+                    total,
+                    ObjectCopies.withObjects("reading " + group.getFirst().path())));
             Optional<PlainText> plain = PlainText.of(session, table, group.getFirst(), used, newFile);
             if (plain.isEmpty()) {
                 texts.add(TextCopy.of(session, table, group, newFile.get()));
@@ -95,7 +99,10 @@ public final class OpenTable {
             }
             done += group.stream().mapToLong(DataFile::size).sum();
         }
-        texts.sort(Comparator.comparing(each -> each.files().getFirst().path()));
+        Map<DataFile, Integer> places = new HashMap<>();
+        files.forEach(each -> places.put(each, places.size()));
+        texts.sort(
+                Comparator.comparingInt(each -> places.getOrDefault(each.files().getFirst(), 0)));
         return new OpenTable(table, files, ParquetFiles.of(session, parquet), texts);
     }
 
@@ -169,7 +176,7 @@ public final class OpenTable {
         if (textColumns.values().stream().anyMatch(each -> each.parts().size() < contents.size())) {
             notes.add("the files of " + table.name() + " have different columns; where a file lacks one, it is NULL");
         }
-        return notes;
+        return notes.stream().map(ObjectCopies::withObjects).toList();
     }
 
     private static void addSome(List<String> notes, Stream<String> ofOneKind) {
@@ -188,7 +195,7 @@ public final class OpenTable {
             }
         }
         return new TableView(
-                        table.name(),
+                        table,
                         wanted,
                         Optional.of(node).filter(_ -> hasOrigin),
                         name -> used.isEmpty() || used.get().contains(name.toLowerCase(Locale.ROOT)))

@@ -1,6 +1,9 @@
 package dev.hypha.sql.duckdb.internal.files;
 
+import dev.hypha.spi.internal.ObjectCopies;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.Column;
+import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.process.SqlText;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// @param node its name, if the table has the columns of a row's origin
 /// @param isUsed whether the query may use a column
-record TableView(String table, List<Column> wanted, Optional<String> node, Predicate<String> isUsed) {
+record TableView(FileTable table, List<Column> wanted, Optional<String> node, Predicate<String> isUsed) {
     static final List<TableColumn> ORIGIN =
             List.of(new TableColumn("_node", "VARCHAR", false), new TableColumn("_file", "VARCHAR", false));
 
@@ -79,15 +82,20 @@ record TableView(String table, List<Column> wanted, Optional<String> node, Predi
 
     private String absent(Column column) {
         if (node.isPresent() && column.name().matches("_node|_file")) {
-            return column.name().equals("_node") ? SqlText.literal(node.get()) : TextSource.FILE;
+            return column.name().equals("_node")
+                    ? SqlText.literal(node.get())
+                    : ObjectPath.is(table.path())
+                            ? "regexp_replace(" + TextSource.FILE + ", "
+                                    + SqlText.literal("^.*" + ObjectCopies.LOCAL_PART) + ", 's3://')"
+                            : TextSource.FILE;
         }
         return CommonTypes.isSafe(column.type()) ? "CAST(NULL AS " + column.type() + ")" : "NULL";
     }
 
     private String checked(Column column) {
         if (!CommonTypes.isSafe(column.type())) {
-            throw SqlException.Kind.FILE.because("the column " + column.name() + " of " + table + " has the type "
-                    + column.type() + " in some files only; write all with the same types");
+            throw SqlException.Kind.FILE.because("the column " + column.name() + " of " + table.name()
+                    + " has the type " + column.type() + " in some files only; write all with the same types");
         }
         return column.type();
     }

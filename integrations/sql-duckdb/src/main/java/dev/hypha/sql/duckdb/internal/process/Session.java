@@ -2,6 +2,7 @@ package dev.hypha.sql.duckdb.internal.process;
 
 import dev.hypha.Progress;
 import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.RowReceiver;
@@ -193,7 +194,7 @@ public final class Session implements AutoCloseable {
                 case ERROR -> {
                     working = false;
                     throw SqlException.Kind.valueOf(frame.text(0))
-                            .because(frame.text(1) + place.apply(frame.number(2)));
+                            .because(ObjectCopies.withObjects(frame.text(1)) + place.apply(frame.number(2)));
                 }
                 default -> throw new IllegalStateException(frame.kind() + " is no reply");
             }

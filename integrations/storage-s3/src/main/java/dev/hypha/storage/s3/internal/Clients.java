@@ -1,0 +1,96 @@
+package dev.hypha.storage.s3.internal;
+
+import dev.hypha.security.internal.HttpClients;
+import dev.hypha.spi.internal.Loopback;
+import dev.hypha.spi.internal.TextFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import javax.net.ssl.TrustManager;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/// Makes the SDK's client. It names region and mode itself, because the SDK would ask a cloud's metadata service.
+final class Clients {
+    static final int ATTEMPTS = 6;
+
+    /// Each object that a stream is reading has one.
+    private static final int CONNECTIONS_MAX = 4096;
+
+    private Clients() {}
+
+    /// @throws IllegalArgumentException if a file of the settings is of no use
+    static S3Client of(S3Settings settings) {
+        BackoffStrategy pauses = BackoffStrategy.exponentialDelay(Duration.ofMillis(40), Duration.ofSeconds(1));
+        S3ClientBuilder client = S3Client.builder()
+                .defaultsMode(DefaultsMode.STANDARD)
+                .region(Region.of(settings.text(S3Library.REGION)))
+                .credentialsProvider(settings.path(S3Library.KEYS_FILE)
+                        .<AwsCredentialsProvider>map(KeysFile::new)
+                        .orElseGet(() -> DefaultCredentialsProvider.builder().build()))
+                .forcePathStyle(
+                        settings.text(S3Library.PATH_STYLE).isEmpty()
+                                ? settings.endpoint().isPresent()
+                                : settings.flag(S3Library.PATH_STYLE))
+                // Other stores than Amazon's refuse the default checksums, and bodies in signed chunks.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                        .maxAttempts(ATTEMPTS)
+                        .circuitBreakerEnabled(false)
+                        .backoffStrategy(pauses)
+                        .retryOnException(
+                                e -> e instanceof S3Exception answer && answer.statusCode() == Failures.CONFLICT)
+                        .build()))
+                .httpClientBuilder(http(settings));
+        settings.endpoint().ifPresent(client::endpointOverride);
+        return client.build();
+    }
+
+    private static Apache5HttpClient.Builder http(S3Settings settings) {
+        Apache5HttpClient.Builder http = Apache5HttpClient.builder()
+                .maxConnections(CONNECTIONS_MAX)
+                .socketTimeout(settings.timeout())
+                .expectContinueEnabled(false);
+        settings.path(S3Library.TRUST_FILE)
+                .map(Clients::trust)
+                .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
+        if (settings.endpoint().filter(uri -> Loopback.isHost(uri.getHost())).isPresent()) {
+            http.proxyConfiguration(ProxyConfiguration.builder()
+                    .useEnvironmentVariableValues(false)
+                    .useSystemPropertyValues(false)
+                    .build());
+        }
+        return http;
+    }
+
+    private static TrustManager[] trust(Path file) {
+        try {
+            var roots = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(TextFiles.utf8(Files.readAllBytes(file))));
+            if (roots.isEmpty()) {
+                throw new CertificateException("it is empty");
+            }
+            return HttpClients.trust(roots);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException("s3.trust-file " + file + " must have certificates in PEM: " + e, e);
+        }
+    }
+}

@@ -1,0 +1,358 @@
+package dev.hypha.storage.s3.internal;
+
+import dev.hypha.spi.internal.ObjectCopies;
+import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.spi.internal.ObjectStore;
+import dev.hypha.spi.internal.ObjectStoreException;
+import dev.hypha.spi.internal.ObjectStoreException.Kind;
+import dev.hypha.spi.internal.StoredObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+
+/// Buckets through the AWS SDK.
+public final class S3Store implements ObjectStore {
+    /// The metadata by which a repeated conditional write recognizes its own object.
+    private static final String WRITER = "hypha-writer";
+
+    /// Sockets have no timeout for writing, so a request gets the timeout once more for so many bytes.
+    private static final int BYTES_PER_TIMEOUT = 16 << 20;
+
+    final Failures failures;
+    final S3Client client;
+    private final S3Settings settings;
+    private final ObjectCache cache;
+    private final Set<ObjectPath> writable = ConcurrentHashMap.newKeySet();
+
+    /// Connects to nothing yet.
+    public S3Store(S3Settings settings) {
+        this.settings = settings;
+        this.failures = new Failures(settings);
+        this.client = Clients.of(settings);
+        this.cache = new ObjectCache(settings);
+    }
+
+    /// Sends a request, and returns empty if the answer has one of some statuses.
+    private <T> Optional<T> send(String action, ObjectPath path, Supplier<T> request, int... expected)
+            throws ObjectStoreException {
+        try {
+            return Optional.of(request.get());
+        } catch (SdkException e) {
+            if (IntStream.of(expected).anyMatch(status -> Failures.has(e, status))) {
+                return Optional.empty();
+            }
+            throw failures.of(action, path, e);
+        }
+    }
+
+    /// Creates a bucket, and keeps one that exists.
+    public void createBucket(String name) throws IOException {
+        send(
+                "CreateBucket",
+                new ObjectPath(name, ""),
+                () -> client.createBucket(it -> it.bucket(name)),
+                Failures.CONFLICT);
+    }
+
+    @Override
+    public void checkReading(ObjectPath prefix) throws IOException {
+        send(
+                "ListBucket",
+                prefix,
+                () -> client.listObjectsV2(
+                        it -> it.bucket(prefix.bucket()).prefix(prefix.prefix()).maxKeys(1)));
+    }
+
+    @Override
+    public void checkWriting(ObjectPath prefix) throws IOException {
+        checkReading(prefix); // some stores would create a missing bucket for a write
+        if (!writable.contains(prefix)) {
+            ObjectPath probe = prefix.resolve(".hypha/probe-" + UUID.randomUUID());
+            byte[] content = {1};
+            boolean obeys = saveIf(probe, Optional.empty(), content)
+                    && !saveIf(probe, Optional.empty(), content)
+                    && !saveIf(probe, Optional.of("0".repeat(32)), content)
+                    && saveIf(probe, stat(probe).map(StoredObject::etag), content);
+            delete(List.of(probe));
+            if (!obeys) {
+                throw Kind.REFUSED.because(
+                        settings.server() + " ignores If-None-Match or If-Match when it writes to " + prefix
+                                + ", so two workers could both commit; use a store or a version with conditional writes, and no proxy that drops these headers");
+            }
+            writable.add(prefix);
+        }
+    }
+
+    @Override
+    public List<StoredObject> list(ObjectPath prefix) throws IOException {
+        List<StoredObject> all = send(
+                        "ListBucket",
+                        prefix,
+                        () -> client
+                                .listObjectsV2Paginator(
+                                        it -> it.bucket(prefix.bucket()).prefix(prefix.prefix()))
+                                .contents()
+                                .stream()
+                                .filter(each -> !each.key().endsWith("/"))
+                                .limit(LISTED_MAX + 1L)
+                                .map(each -> new StoredObject(
+                                        new ObjectPath(prefix.bucket(), each.key()), each.size(), bare(each.eTag())))
+                                .toList())
+                .orElseThrow();
+        if (all.size() > LISTED_MAX) {
+            throw Kind.REFUSED.because(prefix + " has more than " + LISTED_MAX
+                    + " objects; name a longer prefix, or let old objects expire");
+        }
+        Map<String, StoredObject> byKey = new TreeMap<>();
+        all.forEach(each -> byKey.put(each.path().key(), each));
+        return List.copyOf(byKey.values());
+    }
+
+    private static String bare(String etag) {
+        return etag.replace("\"", "");
+    }
+
+    private static String quoted(String etag) {
+        return '"' + etag + '"';
+    }
+
+    private Optional<HeadObjectResponse> head(ObjectPath path) throws IOException {
+        return send(
+                "GetObject",
+                path,
+                () -> client.headObject(it -> it.bucket(path.bucket()).key(path.key())),
+                Failures.MISSING);
+    }
+
+    /// Stores with real folders answer for these too, without an ETag.
+    @Override
+    public Optional<StoredObject> stat(ObjectPath path) throws IOException {
+        return head(path)
+                .filter(head -> head.eTag() != null)
+                .map(head -> new StoredObject(path, head.contentLength(), bare(head.eTag())));
+    }
+
+    @Override
+    public Optional<Content> load(ObjectPath path) throws IOException {
+        return send(
+                        "GetObject",
+                        path,
+                        () -> client.getObjectAsBytes(
+                                it -> it.bucket(path.bucket()).key(path.key())),
+                        Failures.MISSING)
+                .map(got -> new Content(
+                        ByteBuffer.wrap(got.asByteArrayUnsafe()),
+                        bare(got.response().eTag())));
+    }
+
+    @Override
+    public InputStream open(StoredObject object, long offset) {
+        return new ObjectStream(this, object, offset);
+    }
+
+    ResponseInputStream<?> rest(StoredObject object, long offset) throws IOException {
+        ObjectPath path = object.path();
+        var body = send(
+                "GetObject",
+                path,
+                () -> client.getObject(it -> it.bucket(path.bucket())
+                        .key(path.key())
+                        .ifMatch(quoted(object.etag()))
+                        .range("bytes=" + offset + "-")),
+                Failures.MISSING,
+                Failures.OTHER_VERSION);
+        // A store that is only read was not asked whether it obeys conditions.
+        if (body.filter(it -> bare(it.response().eTag()).equals(object.etag())).isEmpty()) {
+            body.ifPresent(ResponseInputStream::abort);
+            throw Kind.CHANGED.because(
+                    path + " was replaced or deleted while it was in use; run the query or submit the job again");
+        }
+        if (offset > 0 && body.orElseThrow().response().contentRange() == null) {
+            body.orElseThrow().abort();
+            throw Kind.REFUSED.because(
+                    settings.server() + " ignores the header Range for " + path + "; use no proxy that drops it");
+        }
+        return body.orElseThrow();
+    }
+
+    private AwsRequestOverrideConfiguration limits(int bytes) {
+        Duration attempt = settings.timeout().multipliedBy(1 + bytes / BYTES_PER_TIMEOUT);
+        return AwsRequestOverrideConfiguration.builder()
+                .apiCallAttemptTimeout(attempt)
+                .apiCallTimeout(attempt.multipliedBy(3))
+                .build();
+    }
+
+    private static RequestBody body(byte[] bytes, int length) {
+        return RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(bytes, 0, length), length, "application/octet-stream");
+    }
+
+    @Override
+    public void save(ObjectPath path, byte[] content) throws IOException {
+        send(
+                "PutObject",
+                path,
+                () -> client.putObject(
+                        it -> it.bucket(path.bucket()).key(path.key()).overrideConfiguration(limits(content.length)),
+                        body(content, content.length)));
+    }
+
+    @Override
+    public boolean saveIf(ObjectPath path, Optional<String> etag, byte[] content) throws IOException {
+        String writer = UUID.randomUUID().toString();
+        return send(
+                                "PutObject",
+                                path,
+                                () -> client.putObject(
+                                        it -> {
+                                            it.bucket(path.bucket())
+                                                    .key(path.key())
+                                                    .metadata(Map.of(WRITER, writer))
+                                                    .overrideConfiguration(limits(content.length));
+                                            etag.ifPresentOrElse(
+                                                    known -> it.ifMatch(quoted(known)), () -> it.ifNoneMatch("*"));
+                                        },
+                                        body(content, content.length)),
+                                Failures.MISSING,
+                                Failures.OTHER_VERSION)
+                        .isPresent()
+                || head(path)
+                        .filter(head -> head.metadata().containsValue(writer))
+                        .isPresent();
+    }
+
+    @Override
+    public void copy(ObjectPath from, ObjectPath to) throws IOException {
+        send(
+                "PutObject",
+                to,
+                () -> client.copyObject(it -> it.sourceBucket(from.bucket())
+                        .sourceKey(from.key())
+                        .destinationBucket(to.bucket())
+                        .destinationKey(to.key())));
+    }
+
+    /// Deleting many in one request needs a checksum, on whose kind the stores disagree.
+    @Override
+    public void delete(Collection<ObjectPath> paths) throws IOException {
+        Parallel.forEach(
+                paths,
+                path -> send(
+                        "DeleteObject",
+                        path,
+                        () -> client.deleteObject(it -> it.bucket(path.bucket()).key(path.key())),
+                        Failures.MISSING));
+    }
+
+    @Override
+    public Upload begin(ObjectPath path) throws IOException {
+        return new Upload(
+                path,
+                send(
+                                "PutObject",
+                                path,
+                                () -> client.createMultipartUpload(
+                                        it -> it.bucket(path.bucket()).key(path.key())))
+                        .orElseThrow()
+                        .uploadId(),
+                List.of());
+    }
+
+    @Override
+    public Upload append(Upload upload, byte[] bytes, int length) throws IOException {
+        ObjectPath path = upload.path();
+        String etag = send(
+                        "PutObject",
+                        path,
+                        () -> client.uploadPart(
+                                it -> it.bucket(path.bucket())
+                                        .key(path.key())
+                                        .uploadId(upload.id())
+                                        .partNumber(upload.parts().size() + 1)
+                                        .overrideConfiguration(limits(length)),
+                                body(bytes, length)))
+                .orElseThrow()
+                .eTag();
+        return new Upload(
+                path,
+                upload.id(),
+                Stream.concat(upload.parts().stream(), Stream.of(etag)).toList());
+    }
+
+    @Override
+    public boolean complete(Upload upload) throws IOException {
+        ObjectPath path = upload.path();
+        List<CompletedPart> parts = IntStream.range(0, upload.parts().size())
+                .mapToObj(each -> CompletedPart.builder()
+                        .partNumber(each + 1)
+                        .eTag(upload.parts().get(each))
+                        .build())
+                .toList();
+        return send(
+                        "PutObject",
+                        path,
+                        () -> client.completeMultipartUpload(it -> it.bucket(path.bucket())
+                                .key(path.key())
+                                .uploadId(upload.id())
+                                .multipartUpload(all -> all.parts(parts))),
+                        Failures.MISSING)
+                .isPresent();
+    }
+
+    @Override
+    public void abort(Upload upload) throws IOException {
+        ObjectPath path = upload.path();
+        send(
+                "AbortMultipartUpload",
+                path,
+                () -> client.abortMultipartUpload(
+                        it -> it.bucket(path.bucket()).key(path.key()).uploadId(upload.id())),
+                Failures.MISSING);
+    }
+
+    @Override
+    public List<Upload> uploads(ObjectPath path) throws IOException {
+        return send(
+                        "ListBucketMultipartUploads",
+                        path,
+                        () -> client.listMultipartUploads(
+                                it -> it.bucket(path.bucket()).prefix(path.key())))
+                .orElseThrow()
+                .uploads()
+                .stream()
+                .filter(each -> each.key().equals(path.key()))
+                .map(each -> new Upload(path, each.uploadId(), List.of()))
+                .toList();
+    }
+
+    @Override
+    public ObjectCopies copies(List<StoredObject> objects) throws IOException {
+        return cache.lend(objects, this);
+    }
+
+    @Override
+    public String toString() {
+        return settings.server();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.hypha.graph.internal.cluster;
+
+import static dev.hypha.graph.internal.EngineAccess.access;
+
+import dev.hypha.CallFailedException;
+import dev.hypha.DistributedRuntime;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.graph.GraphException;
+import dev.hypha.graph.JobSpec;
+import dev.hypha.graph.internal.BucketSink;
+import dev.hypha.graph.internal.Failures;
+import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.spi.internal.ObjectStore;
+import dev.hypha.spi.internal.StoredObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Checks the buckets of a job on a worker, because its client may have no keys.
+public final class BucketFunctions {
+    private BucketFunctions() {}
+
+    /// Returns the job with the versions of the objects that it reads, so that all workers read the same ones.
+    ///
+    /// @throws GraphException if a bucket cannot be used
+    public static JobSpec pinned(DistributedRuntime runtime, JobSpec spec, Duration patience)
+            throws InterruptedException {
+        if (!(access().source(spec) instanceof BucketEdges) && !(access().sink(spec) instanceof BucketSink)) {
+            return spec;
+        }
+        try {
+            Map<String, String> source = runtime.spawn(BucketFunctionsCalls.check(spec)
+                            .on(GraphKind.GRAPH.workers(new GraphPlan(spec)))
+                            .within(patience))
+                    .join();
+            return new JobSpec(
+                    spec.name(),
+                    source,
+                    spec.schema(),
+                    spec.algorithm(),
+                    spec.parameters(),
+                    spec.sink(),
+                    spec.execution(),
+                    spec.checkpoint(),
+                    spec.state());
+        } catch (CallFailedException e) {
+            String message = e.failure().message();
+            throw Failures.of(message.substring(Math.max(0, message.indexOf("HYP-GRAPH-"))));
+        }
+    }
+
+    /// Returns the section `source`.
+    @DistributedFunction(name = "dev.hypha.graph.check-buckets", idempotent = true)
+    static Map<String, String> check(JobSpec spec) {
+        Map<String, String> source = new HashMap<>(spec.source());
+        try {
+            ObjectStore store = ObjectStore.get();
+            if (access().source(spec) instanceof BucketEdges edges) {
+                store.checkReading(edges.paths().getFirst());
+                source.put(
+                        BucketEdges.ETAGS,
+                        edges.current().stream().map(StoredObject::etag).collect(Collectors.joining(" ")));
+            }
+            if (access().sink(spec) instanceof BucketSink sink) {
+                store.checkWriting(sink.prefix());
+                int unusedCount = sink.ownParts(store);
+            }
+            if (spec.checkpoint().every() > 0) {
+                CheckpointStores.open(
+                                spec.checkpoint().store(), spec.checkpoint().options())
+                        .close();
+            }
+            return source;
+        } catch (IOException | CheckpointException e) {
+            throw new GraphException(GraphException.Kind.SPECIFICATION, "the job cannot start: " + e.getMessage());
+        }
+    }
+}

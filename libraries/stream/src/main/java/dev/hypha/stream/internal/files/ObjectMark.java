@@ -1,0 +1,101 @@
+package dev.hypha.stream.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.spi.internal.StoredObject;
+import dev.hypha.stream.StreamException;
+import dev.hypha.stream.internal.data.ByteReader;
+import dev.hypha.stream.internal.data.ByteWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+
+/// How far an object has been read. Keys and ETags are hashed, because each checkpoint has the marks of all objects.
+///
+/// @param offset in its unpacked text
+/// @param sum the [Checksum] of the bytes before it
+/// @param goneSince the hour since 1970 in which it was first missed, or 0
+record ObjectMark(long key, long version, long offset, long sum, Stage stage, long goneSince) {
+    private static final int FORMAT = 1;
+    private static final List<Stage> STORED = List.of(Stage.READING, Stage.IN_LINE, Stage.RECENT, Stage.DONE);
+
+    enum Stage {
+        READING,
+        /// The offset is within a line whose rest is passed over.
+        IN_LINE,
+        /// It has been read, and still holds event time back, as a silent file does.
+        RECENT,
+        DONE
+    }
+
+    static ObjectMark atStart(StoredObject object) {
+        return new ObjectMark(keyOf(object), hashOf(object.etag()), 0, 0, Stage.READING, 0);
+    }
+
+    static long keyOf(StoredObject object) {
+        return hashOf(object.path().toString());
+    }
+
+    private static long hashOf(String text) {
+        UUID digest = UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
+        return digest.getMostSignificantBits() ^ digest.getLeastSignificantBits();
+    }
+
+    boolean isOf(StoredObject object) {
+        return version == hashOf(object.etag());
+    }
+
+    boolean isRead() {
+        return stage == Stage.RECENT || stage == Stage.DONE;
+    }
+
+    /// The id of its partition.
+    String id() {
+        return Long.toHexString(key + version);
+    }
+
+    ObjectMark at(long otherOffset, long otherSum, Stage otherStage) {
+        return new ObjectMark(key, version, otherOffset, otherSum, otherStage, 0);
+    }
+
+    ObjectMark with(Stage other) {
+        return new ObjectMark(key, version, offset, sum, other, goneSince);
+    }
+
+    ObjectMark goneSince(long hour) {
+        return new ObjectMark(key, version, offset, sum, stage, hour);
+    }
+
+    static byte[] write(Collection<ObjectMark> marks) {
+        ByteWriter out = new ByteWriter().octet(FORMAT);
+        marks.forEach(each -> out.sortable(each.key)
+                .sortable(each.version)
+                .number(each.offset)
+                .fixed((int) each.sum)
+                .octet(STORED.indexOf(each.stage))
+                .number(each.goneSince));
+        return out.take();
+    }
+
+    static List<ObjectMark> read(byte[] position) {
+        ByteReader in = new ByteReader(position);
+        int format = in.octet();
+        if (format != FORMAT) {
+            throw new StreamException(
+                    StreamException.Kind.STATE,
+                    "the positions of objects have the format " + format + "; resume with the release that wrote them");
+        }
+        List<ObjectMark> marks = new ArrayList<>();
+        while (in.hasMore()) {
+            marks.add(new ObjectMark(
+                    in.sortable(),
+                    in.sortable(),
+                    in.number(),
+                    Integer.toUnsignedLong(in.fixed()),
+                    STORED.get(in.octet()),
+                    in.number()));
+        }
+        return marks;
+    }
+}

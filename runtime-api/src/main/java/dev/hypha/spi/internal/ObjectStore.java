@@ -1,0 +1,95 @@
+package dev.hypha.spi.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// Buckets, as libraries use them; `storage-s3` provides them. Methods block, repeat requests that have failed for a
+/// passing reason, and then throw an [ObjectStoreException]. Thread safe.
+public interface ObjectStore {
+    /// The most objects that [#list] returns.
+    int LISTED_MAX = 1_000_000;
+
+    /// Listed in `META-INF/services`.
+    interface Provider {
+        /// The store with the settings of this process.
+        ObjectStore get() throws IOException;
+    }
+
+    /// An upload in parts. Its object appears when it is completed, which can happen only once.
+    ///
+    /// @param parts their ETags
+    record Upload(ObjectPath path, String id, List<String> parts) {}
+
+    /// The bytes of a version.
+    record Content(ByteBuffer bytes, String etag) {}
+
+    /// The store of this process.
+    static ObjectStore get() throws IOException {
+        return Services.load(Provider.class).stream()
+                .findFirst()
+                .orElseThrow(() -> ObjectStoreException.Kind.REFUSED.because(
+                        "this program cannot reach buckets; add dev.hypha:storage-s3 to its class path"))
+                .get();
+    }
+
+    /// Refuses wrong keys and a missing bucket.
+    void checkReading(ObjectPath prefix) throws IOException;
+
+    /// Also refuses a store that ignores conditions. It writes and deletes an object below `.hypha`.
+    void checkWriting(ObjectPath prefix) throws IOException;
+
+    /// All objects below a prefix, at any depth, in the order of their keys.
+    List<StoredObject> list(ObjectPath prefix) throws IOException;
+
+    /// The objects below a path, or else the one that it names.
+    default List<StoredObject> find(ObjectPath path) throws IOException {
+        List<StoredObject> below = list(path);
+        return below.isEmpty() && !path.key().isEmpty() ? stat(path).stream().toList() : below;
+    }
+
+    /// The current version of an object.
+    Optional<StoredObject> stat(ObjectPath path) throws IOException;
+
+    /// Reads a small object.
+    Optional<Content> load(ObjectPath path) throws IOException;
+
+    /// Reads one version from an offset on. The stream continues after broken connections, but never in another
+    /// version.
+    InputStream open(StoredObject object, long offset);
+
+    /// Writes an object, and replaces any other.
+    void save(ObjectPath path, byte[] content) throws IOException;
+
+    /// Writes an object only if it has a version, or with none only if it does not exist.
+    ///
+    /// @return false if another writer was faster, or has replaced it again before a lost answer was made up for
+    boolean saveIf(ObjectPath path, Optional<String> etag, byte[] content) throws IOException;
+
+    /// Copies an object of up to 5 GB within the store.
+    void copy(ObjectPath from, ObjectPath to) throws IOException;
+
+    /// Deletes those of some objects that exist.
+    void delete(Collection<ObjectPath> paths) throws IOException;
+
+    /// Begins an upload.
+    Upload begin(ObjectPath path) throws IOException;
+
+    /// Adds the first bytes of an array to an upload. Only the last part may have less than 5 MiB.
+    Upload append(Upload upload, byte[] bytes, int length) throws IOException;
+
+    /// Returns false if the store does not know the upload: it was completed or aborted before.
+    boolean complete(Upload upload) throws IOException;
+
+    /// Drops an upload, unless it is gone.
+    void abort(Upload upload) throws IOException;
+
+    /// The open uploads of one object, without their parts.
+    List<Upload> uploads(ObjectPath path) throws IOException;
+
+    /// Returns copies of objects on this machine, and downloads those that it lacks.
+    ObjectCopies copies(List<StoredObject> objects) throws IOException;
+}
