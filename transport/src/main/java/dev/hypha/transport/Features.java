@@ -42,6 +42,12 @@ public final class Features {
     /// A THREW has the fields of its exception, after its kinds.
     public static final long FIELDS = 1 << 12;
 
+    /// Both sides say which records they can read in a fixed form.
+    public static final long FIXED_FORMS = 1 << 13;
+
+    /// The workers of a graph job can read their file together.
+    public static final long EDGE_EXCHANGE = 1 << 14;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -55,7 +61,9 @@ public final class Features {
             | COORDINATION_2
             | UNITS
             | PROCESSORS
-            | FIELDS;
+            | FIELDS
+            | FIXED_FORMS
+            | EDGE_EXCHANGE;
 
     private Features() {}
 }

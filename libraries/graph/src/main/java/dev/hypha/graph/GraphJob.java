@@ -50,8 +50,8 @@ public final class GraphJob {
     private GraphJob(GraphSource source, GraphProgram program) {
         this.source = source;
         this.program = program;
-        this.topologies =
-                (assignment, needs, space) -> TopologyLoader.load(source, partitioner, assignment, needs, space);
+        this.topologies = (assignment, needs, space, links) ->
+                TopologyLoader.load(source, partitioner, assignment, needs, space, Optional.of(links));
     }
 
     /// Begins a description with the defaults: one worker, hash partitions, no checkpoints, and results are

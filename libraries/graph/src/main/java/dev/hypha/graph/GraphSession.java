@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A graph that stays in this process's memory for several programs. The parts of the topology that a kind of program
@@ -60,7 +61,7 @@ public final class GraphSession {
         return GraphJob.of(source, program)
                 .workers(workers)
                 .partitioner(partitioner)
-                .topologies((assignment, needs, none) ->
+                .topologies((assignment, needs, _, _) ->
                         topologies.computeIfAbsent(new Key(assignment, needs), key -> load(assignment, needs)));
     }
 
@@ -74,7 +75,7 @@ public final class GraphSession {
         } catch (IOException e) {
             throw new GraphException(Kind.FAILED, "there is no place for edges", e);
         }
-        return TopologyLoader.load(source, partitioner, assignment, needs, space);
+        return TopologyLoader.load(source, partitioner, assignment, needs, space, Optional.empty());
     }
 
     /// Unloads the graph. No job may be running.

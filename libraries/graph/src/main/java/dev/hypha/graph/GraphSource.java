@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /// The source of a graph's vertices and edges.
 ///
-/// Each worker scans the edges of the whole source twice, once to count them and once to keep its own. So a source
+/// Each worker may scan the edges of the whole source twice, once to count them and once to keep its own. So a source
 /// must give the same vertices and edges each time, on every node. Scans may run on several threads at once, each
 /// with its own consumer. The engine drops loops, and counts duplicate edges once (with the smallest of their
 /// weights).

@@ -89,7 +89,18 @@ public final class TextRows implements AutoCloseable {
     /// @return the rows, positioned before the first one
     /// @throws IOException if it cannot be read
     public static TextRows open(Path file, TextFormat format, Quotes quotes) throws IOException {
-        InputStream in = TextInput.open(file, format);
+        return of(file, format, quotes, TextInput.open(file, format));
+    }
+
+    /// Reads rows from UTF-8 that the caller has opened, such as a part of a file. Lines count from its start.
+    ///
+    /// @param file its name in messages
+    /// @param format the known parts of its format
+    /// @param quotes how it writes quotes
+    /// @param in is closed with the rows
+    /// @return the rows, positioned before the first one
+    /// @throws IOException if it cannot be read
+    public static TextRows of(Path file, TextFormat format, Quotes quotes, InputStream in) throws IOException {
         try {
             return new TextRows(file, format, quotes, in);
         } catch (CharacterCodingException e) {

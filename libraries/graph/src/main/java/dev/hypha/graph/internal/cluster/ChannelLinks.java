@@ -9,7 +9,7 @@ import dev.hypha.TaskContext;
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.WorkerStart;
-import dev.hypha.graph.internal.engine.Links;
+import dev.hypha.graph.internal.Links;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

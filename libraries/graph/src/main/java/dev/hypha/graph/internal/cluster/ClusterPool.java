@@ -11,6 +11,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.graph.Command;
 import dev.hypha.graph.ExecutionPlan;
 import dev.hypha.graph.GraphException;
@@ -28,6 +29,7 @@ import dev.hypha.jobs.internal.DriverOrder;
 import dev.hypha.jobs.internal.MasterAnswer;
 import dev.hypha.jobs.internal.MasterClient;
 import dev.hypha.jobs.internal.MasterRequest;
+import dev.hypha.transport.Features;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,6 +47,9 @@ import java.util.function.Function;
 final class ClusterPool implements WorkerPool {
     /// The beginning of lines in a job's log that explain why it has not begun.
     static final String WAITS = "waits ";
+
+    /// Ends the name of an execution whose workers can all exchange edges. Released nodes read no other new field.
+    static final String READS_TOGETHER = "t";
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -110,9 +115,21 @@ final class ClusterPool implements WorkerPool {
         }
         List<NodeId> nodes = awaitSlots(execution);
         List<Integer> owners = Assignment.among(nodes.size(), plan.owners());
+        var peers = NodeBridge.of(task.runtime()).peers();
+        boolean readTogether = nodes.stream()
+                .allMatch(node -> node.equals(task.node())
+                        || Optional.ofNullable(peers.get(node))
+                                .filter(peer -> (peer.features() & Features.EDGE_EXCHANGE) != 0)
+                                .isPresent());
         for (int worker = 0; worker < nodes.size(); worker++) {
             WorkerStart start = new WorkerStart(
-                    master.id().job(), run + "-" + execution, worker, owners, nodes, task.node(), new Command.Load());
+                    master.id().job(),
+                    run + "-" + execution + (readTogether ? READS_TOGETHER : ""),
+                    worker,
+                    owners,
+                    nodes,
+                    task.node(),
+                    new Command.Load());
             remotes.add(new Remote(start, execution, events));
         }
         remotes.forEach(Remote::start);

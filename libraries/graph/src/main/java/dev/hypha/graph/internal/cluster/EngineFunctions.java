@@ -22,6 +22,7 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.Partitioner;
 import dev.hypha.graph.Report;
 import dev.hypha.graph.WorkerStart;
+import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.SourceWarnings;
@@ -30,7 +31,6 @@ import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverEvent;
 import dev.hypha.graph.internal.engine.DriverLoop;
 import dev.hypha.graph.internal.engine.FatalFailures;
-import dev.hypha.graph.internal.engine.Links;
 import dev.hypha.graph.internal.engine.Worker;
 import dev.hypha.jobs.internal.DrainWatch;
 import dev.hypha.jobs.internal.DriverId;
@@ -219,7 +219,13 @@ public final class EngineFunctions {
                 source,
                 access().program(spec),
                 access().sink(spec),
-                (assignment, needs, space) -> TopologyLoader.load(source, partitioner, assignment, needs, space),
+                (assignment, needs, space, links) -> TopologyLoader.load(
+                        source,
+                        partitioner,
+                        assignment,
+                        needs,
+                        space,
+                        Optional.of(links).filter(_ -> start.run().endsWith(ClusterPool.READS_TOGETHER))),
                 worker -> EdgeSpace.open(spec.state(), task.node().name(), start));
     }
 

@@ -4,9 +4,11 @@ import dev.hypha.graph.EdgeFormat;
 import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphException;
 import dev.hypha.graph.GraphException.Kind;
+import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.GraphSource.EdgeConsumer;
 import dev.hypha.graph.GraphSource.VertexConsumer;
 import dev.hypha.graph.TextEdges;
+import dev.hypha.text.Separator;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
@@ -30,7 +32,7 @@ public record EdgeReader(TextEdges source) {
     private static final int TOP_BYTES = 1 << 16;
 
     private static final int DOUBTED_ROWS = 100_000;
-    private static final int PAIRED_ENDS = 1024;
+    static final int PAIRED_ENDS = 1024;
 
     /// An id, a separator and more; but no single number with decimals or separators of thousands.
     private static final Pattern SEVERAL_FIELDS =
@@ -48,6 +50,15 @@ public record EdgeReader(TextEdges source) {
                 files.vertices().isEmpty() || files.weighted() ? EdgeFormat.OPEN : EdgeFormat.ofColumns("1", "2");
         return new EdgeReader(
                 new TextEdges(files.vertices(), files.edges(), files.directed(), files.weighted(), format));
+    }
+
+    /// The reader of any source, if that has text files.
+    static Optional<EdgeReader> ofFiles(GraphSource source) {
+        return switch (source) {
+            case TextEdges files -> Optional.of(new EdgeReader(files));
+            case EdgeListSource files -> Optional.of(of(files));
+            default -> Optional.empty();
+        };
     }
 
     public void scanVertices(Path file, VertexConsumer consumer) throws IOException {
@@ -115,6 +126,23 @@ public record EdgeReader(TextEdges source) {
             }
         } catch (TextException e) {
             throw refusal(e);
+        }
+    }
+
+    record FirstPair(long line, Separator separator) {}
+
+    /// Returns empty unless a row of two numbers is an edge from the first to the second, and the first row is one.
+    Optional<FirstPair> firstPair() throws IOException {
+        try (TextRows rows = openEdges()) {
+            return !source.weighted()
+                            && !source.format().adjacency()
+                            && !MatrixMarket.begins(rows.opening())
+                            && EdgeColumns.of(rows, source.format().columns(), false)
+                                    .areEnds()
+                            && rows.next()
+                            && rows.size() == 2
+                    ? Optional.of(new FirstPair(rows.line(), rows.separator()))
+                    : Optional.empty();
         }
     }
 
@@ -283,7 +311,7 @@ public record EdgeReader(TextEdges source) {
         return new long[pairIsEdge && rowsMax == Long.MAX_VALUE ? PAIRED_ENDS : 0];
     }
 
-    private static void scanPairs(TextRows rows, long[] ends, EdgeConsumer consumer) {
+    static void scanPairs(TextRows rows, long[] ends, EdgeConsumer consumer) {
         for (int count = rows.nextPairs(ends); count > 0; count = rows.nextPairs(ends)) {
             for (int end = 0; end < count; end += 2) {
                 consumer.edge(ends[end], ends[end + 1], 1);

@@ -15,6 +15,7 @@ abstract class EdgeRouter {
     private static final int BATCH = 1024;
 
     private final GraphSource source;
+    private final boolean directed;
     private final Needs needs;
     private final Partitioner.Division division;
     /// For each partition, 1 if it is this worker's. Sums of these take the place of branches, which the processor
@@ -22,6 +23,7 @@ abstract class EdgeRouter {
     private final int[] mine;
 
     private final boolean bothWays;
+    private final boolean hasOnlyIncoming;
 
     // The edges that wait to be routed. Looking up an end rarely hits the processor's cache. In a short loop over many
     // edges, those look-ups overlap.
@@ -37,7 +39,15 @@ abstract class EdgeRouter {
     /// The positions of those waiting edges that the current step is about.
     private final int[] chosen = new int[BATCH];
 
-    EdgeRouter(GraphSource source, Assignment assignment, Needs needs, Partitioner.Division division) {
+    /// @param hasOnlyIncoming see [EdgeExchange#hasOnlyIncoming]
+    EdgeRouter(
+            GraphSource source,
+            Assignment assignment,
+            Needs needs,
+            Partitioner.Division division,
+            boolean hasOnlyIncoming) {
+        this.hasOnlyIncoming = hasOnlyIncoming;
+        this.directed = source.directed();
         this.source = source;
         this.needs = needs;
         this.division = division;
@@ -66,7 +76,7 @@ abstract class EdgeRouter {
                         loop(from);
                     } else {
                         edge(from, to, weight);
-                        if (!source.directed()) {
+                        if (!directed) {
                             edge(to, from, weight);
                         }
                     }
@@ -84,8 +94,8 @@ abstract class EdgeRouter {
         tailIds[waiting] = from;
         headIds[waiting] = to;
         weights[waiting] = weight;
-        tailsHere[waiting] = mine[division.partitionOf(from)];
-        headsHere[waiting] = mine[division.partitionOf(to)];
+        tailsHere[waiting] = hasOnlyIncoming ? 0 : mine[division.partitionOf(from)];
+        headsHere[waiting] = hasOnlyIncoming && directed ? 1 : mine[division.partitionOf(to)];
         waiting += tailsHere[waiting] | headsHere[waiting];
         if (waiting == BATCH) {
             routeWaiting();

@@ -128,15 +128,19 @@ public record SourceFingerprint(long vertices, long ids, long edges, long ends, 
 
         @Override
         public void scanEdges(EdgeConsumer consumer) throws IOException {
+            source.scanEdges(recording(consumer));
+        }
+
+        EdgeConsumer recording(EdgeConsumer consumer) {
             boolean directed = directed();
-            source.scanEdges((from, to, weight) -> {
+            return (from, to, weight) -> {
                 // An undirected edge has the same hash, whichever end is named first.
                 long hash = mix(directed ? from * ODD + to : mix(from * ODD) + mix(to * ODD));
                 edges++;
                 ends += hash;
                 weights += mix(hash ^ Double.doubleToLongBits(weight));
                 consumer.edge(from, to, weight);
-            });
+            };
         }
 
         @Override

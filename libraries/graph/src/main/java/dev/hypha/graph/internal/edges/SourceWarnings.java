@@ -1,8 +1,6 @@
 package dev.hypha.graph.internal.edges;
 
-import dev.hypha.graph.EdgeListSource;
 import dev.hypha.graph.GraphSource;
-import dev.hypha.graph.TextEdges;
 import dev.hypha.spi.internal.ObjectCopies;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,11 +19,8 @@ public final class SourceWarnings {
         if (source instanceof BucketEdges objects) {
             return ofCopies(objects);
         }
-        List<String> warnings = switch (source) {
-            case TextEdges files -> new EdgeReader(files).warnings();
-            case EdgeListSource files -> EdgeReader.of(files).warnings();
-            default -> List.of();
-        };
+        List<String> warnings =
+                EdgeReader.ofFiles(source).map(EdgeReader::warnings).orElse(List.of());
         return warnings.stream().map(warning -> CODE + " " + warning).toList();
     }
 

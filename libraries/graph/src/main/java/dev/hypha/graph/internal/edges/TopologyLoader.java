@@ -7,9 +7,16 @@ import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Partitioner;
 import dev.hypha.graph.internal.Descriptions;
 import dev.hypha.graph.internal.Failures;
+import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.spi.RowBlock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Scans a source and keeps one worker's part of it: the first scan counts the length of rows, the second one fills
@@ -24,6 +31,8 @@ public final class TopologyLoader {
     private final Partitioner.Division division;
     private final EdgeSpace space;
     private final boolean bothWays;
+    private final Optional<EdgeExchange> exchange;
+    private final boolean hasOnlyIncoming;
 
     /// Whether the tags of the received rows also show where edges lead; see [Topology#tagged].
     private final boolean tagged;
@@ -32,7 +41,14 @@ public final class TopologyLoader {
     private final boolean mayRepeatEdges;
 
     private TopologyLoader(
-            GraphSource source, Assignment assignment, Needs needs, Partitioner.Division division, EdgeSpace space) {
+            GraphSource source,
+            Assignment assignment,
+            Needs needs,
+            Partitioner.Division division,
+            EdgeSpace space,
+            Optional<EdgeExchange> exchange) {
+        this.exchange = exchange;
+        this.hasOnlyIncoming = exchange.filter(it -> it.hasOnlyIncoming).isPresent();
         this.source = source;
         this.assignment = assignment;
         this.needs = needs;
@@ -40,15 +56,38 @@ public final class TopologyLoader {
         this.space = space;
         this.bothWays = EdgeRouter.bothWays(source, needs);
         this.tagged = bothWays && needs.neighbours();
-        this.mayRepeatEdges = !needs.neighbours() && !source.simple();
+        this.mayRepeatEdges = !needs.neighbours() && !source.simple() && !hasOnlyIncoming;
     }
 
+    /// @param links if all workers load at the same time, and can exchange edges
     public static Topology load(
-            GraphSource source, Partitioner partitioner, Assignment assignment, Needs needs, EdgeSpace space) {
+            GraphSource source,
+            Partitioner partitioner,
+            Assignment assignment,
+            Needs needs,
+            EdgeSpace space,
+            Optional<Links> links) {
         try {
+            if (source instanceof BucketEdges objects) {
+                List<Topology> loaded = new ArrayList<>();
+                objects.withCopies(copies -> loaded.add(load(copies, partitioner, assignment, needs, space, links)));
+                return loaded.getFirst();
+            }
             GraphSource scanned = new InterruptibleSource(source);
             Partitioner.Division division = partitioner.prepare(scanned, assignment.partitions());
-            return new TopologyLoader(scanned, assignment, needs, division, space).load();
+            Optional<EdgeReader> files = EdgeReader.ofFiles(source);
+            if (links.isPresent() && files.isPresent()) {
+                try (EdgeExchange exchange = new EdgeExchange(files.get(), links.get(), assignment, needs, division)) {
+                    if (exchange.read()) {
+                        return new TopologyLoader(
+                                        exchange.share, assignment, needs, division, space, Optional.of(exchange))
+                                .load();
+                    }
+                } catch (UncheckedIOException e) {
+                    throw e.getCause();
+                }
+            }
+            return new TopologyLoader(scanned, assignment, needs, division, space, Optional.empty()).load();
         } catch (IOException e) {
             throw Failures.unreadable(Kind.SOURCE, "the graph cannot be read from " + Descriptions.of(source), e);
         }
@@ -56,7 +95,7 @@ public final class TopologyLoader {
 
     private Topology load() throws IOException {
         SourceFingerprint.Recorder recorder = new SourceFingerprint.Recorder(source);
-        Counter counter = new Counter(recorder);
+        Counter counter = new Counter(exchange.isPresent() ? source : recorder);
         if (!source.edgesNameVertices()) {
             recorder.scanVertices(id -> {
                 if (counter.isMine(id)) {
@@ -65,11 +104,15 @@ public final class TopologyLoader {
             });
         }
         counter.scan();
+        if (hasOnlyIncoming) {
+            exchange.orElseThrow().announce(counter.found.keys(), counter::number);
+        }
         int[] starts = new int[assignment.partitions() + 1];
         long[] ids = sort(counter.found, starts);
         Filler filler = new Filler(counter, starts, LongIndex.of(ids));
         filler.scan();
-        return filler.finish(ids, recorder.fingerprint());
+        return filler.finish(
+                ids, exchange.map(it -> it.fingerprint(recorder.fingerprint())).orElseGet(recorder::fingerprint));
     }
 
     /// Sorts vertices and mirrors by partition and id. Their positions are their final numbers.
@@ -107,7 +150,7 @@ public final class TopologyLoader {
         private boolean floats = true;
 
         Counter(GraphSource scanned) {
-            super(scanned, assignment, needs, division);
+            super(scanned, assignment, needs, division, hasOnlyIncoming);
         }
 
         @Override
@@ -167,7 +210,7 @@ public final class TopologyLoader {
         private final LongIndex endsForDegrees = new LongIndex(16);
 
         Filler(Counter counter, int[] starts, LongIndex vertices) throws IOException {
-            super(source, assignment, needs, division);
+            super(source, assignment, needs, division, hasOnlyIncoming);
             this.starts = starts;
             this.vertices = vertices;
             int[] numbers = new int[vertices.size()];
@@ -243,9 +286,36 @@ public final class TopologyLoader {
             int[] distinct = forDegrees == null ? outDegrees : forDegrees.distinctDegrees();
             if (leads != null) {
                 countOutDegrees(leads, distinct);
+            } else if (hasOnlyIncoming) {
+                distinct = exchange.orElseThrow()
+                        .outDegrees(
+                                vertices,
+                                pushes == null
+                                        ? references(Objects.requireNonNull(incoming))
+                                        : IntStream.range(0, ids.length)
+                                                .map(pushes::degree)
+                                                .toArray());
             }
             return new Topology(
                     assignment, division, fingerprint, starts, ids, distinct, incoming, pushes, leads, tagged);
+        }
+
+        /// Counts how often each vertex is an entry.
+        private int[] references(Rows rows) {
+            int[] counts = new int[vertices.size()];
+            for (int partition : assignment.mine()) {
+                for (Rows.Scan scan = rows.scan(starts[partition], starts[partition + 1]); scan.next(); ) {
+                    RowBlock block = scan.block();
+                    int[] targets = block.targets();
+                    for (int i = block.from(block.begin()), end = block.from(block.end()); i < end; i++) {
+                        counts[targets[i]]++;
+                    }
+                }
+            }
+            int[] places = rows.places();
+            return places == null
+                    ? counts
+                    : Arrays.stream(places).map(place -> counts[place]).toArray();
         }
 
         /// Counts the edges that leave each vertex, where they are kept.

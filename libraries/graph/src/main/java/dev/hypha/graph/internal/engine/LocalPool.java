@@ -5,6 +5,7 @@ import dev.hypha.graph.Command;
 import dev.hypha.graph.ExecutionPlan;
 import dev.hypha.graph.JobProgress;
 import dev.hypha.graph.Report;
+import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.jobs.internal.StorePatience;
 import dev.hypha.jobs.internal.Threads;

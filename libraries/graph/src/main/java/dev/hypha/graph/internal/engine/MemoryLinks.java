@@ -5,6 +5,7 @@ import static dev.hypha.graph.internal.EngineAccess.access;
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.internal.Batches;
+import dev.hypha.graph.internal.Links;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -14,6 +14,7 @@ import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Report;
 import dev.hypha.graph.StoredPiece;
 import dev.hypha.graph.internal.Descriptions;
+import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.Interruption;
@@ -68,7 +69,7 @@ public final class Worker implements AutoCloseable {
     /// Loads the parts of a graph for workers.
     @FunctionalInterface
     public interface Topologies {
-        Topology load(Assignment assignment, Needs needs, EdgeSpace space);
+        Topology load(Assignment assignment, Needs needs, EdgeSpace space, Links links);
     }
 
     /// Opens the place for a worker's edges.
@@ -163,7 +164,7 @@ public final class Worker implements AutoCloseable {
                             + " has none; say that it has (graph.weighted), if its edges do");
         }
         space = job.spaces().open(assignment.worker());
-        Topology topology = job.topologies().load(assignment, needs, space);
+        Topology topology = job.topologies().load(assignment, needs, space, links);
         shard = Shard.of(topology, job.program());
         return new Report.Loaded(topology.vertices(), topology.edges(), topology.bytes());
     }

@@ -8,4 +8,5 @@
 @NullMarked
 package dev.hypha.graph.internal.engine;
 
+import dev.hypha.graph.internal.Links;
 import org.jspecify.annotations.NullMarked;

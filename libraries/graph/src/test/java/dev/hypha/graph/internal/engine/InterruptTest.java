@@ -256,8 +256,8 @@ class InterruptTest {
     }
 
     private Worker worker(GraphSource source, GraphSink sink) {
-        Worker.Topologies topologies =
-                (assignment, needs, space) -> TopologyLoader.load(source, Partitioner.hash(), assignment, needs, space);
+        Worker.Topologies topologies = (assignment, needs, space, links) ->
+                TopologyLoader.load(source, Partitioner.hash(), assignment, needs, space, Optional.of(links));
         return new Worker(
                 new Worker.Job(source, new ConnectedComponents(), sink, topologies, Worker.Spaces.MEMORY),
                 new Worker.Run("job", "job/0"),

@@ -1,4 +1,4 @@
-package dev.hypha.graph.internal.engine;
+package dev.hypha.graph.internal;
 
 import dev.hypha.graph.ColumnReader;
 import dev.hypha.graph.ColumnWriter;
