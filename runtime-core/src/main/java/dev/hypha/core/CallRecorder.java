@@ -13,7 +13,12 @@ final class CallRecorder {
 
     private CallRecorder() {}
 
-    /// Whether a recording wants calls.
+    /// Whether a recording wants any calls.
+    static boolean timesCalls() {
+        return isOn() || (PRESENT && SlowCallEvent.PROBE.isEnabled());
+    }
+
+    /// Whether a recording wants all calls.
     static boolean isOn() {
         return PRESENT && CallEvent.PROBE.isEnabled();
     }
@@ -21,11 +26,22 @@ final class CallRecorder {
     /// Runs the function of an execution, and records the call.
     static void run(Execution execution) {
         CallEvent event = new CallEvent();
-        event.begin();
+        SlowCallEvent slow = new SlowCallEvent();
+        boolean isWanted = isOn();
+        if (isWanted) {
+            event.begin();
+        }
+        slow.begin();
         String outcome = execution.runFunction();
-        event.end();
-        if (event.shouldCommit()) {
+        slow.end();
+        if (isWanted) {
+            event.end();
+        }
+        if (isWanted && event.shouldCommit()) {
             commit(event, execution, outcome);
+        }
+        if (slow.shouldCommit()) {
+            commit(slow, execution, outcome);
         }
     }
 
@@ -39,7 +55,7 @@ final class CallRecorder {
         }
     }
 
-    private static void commit(CallEvent event, Execution execution, String outcome) {
+    private static void commit(CallFields event, Execution execution, String outcome) {
         event.function = execution.function().name();
         event.task = execution.id().toString();
         event.name = execution.name().orElse("");

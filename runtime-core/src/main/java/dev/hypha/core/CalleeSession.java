@@ -15,6 +15,7 @@ import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.frames.UnitFrame;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -96,6 +97,7 @@ final class CalleeSession implements FrameHandler {
     private final ReadBatch batch;
 
     private volatile boolean closed;
+    private volatile @Nullable ValueCodec agreed;
     private volatile boolean mustFlush;
     /// The required resources of queued calls for which no ROOM was sent yet. Unused if the caller does not know
     /// ROOM.
@@ -142,6 +144,7 @@ final class CalleeSession implements FrameHandler {
                 }
             }
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
+            case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.CHANNEL_OPEN, FrameType.CHANNEL_DATA, FrameType.CHANNEL_CLOSE -> inlets.onFrame(frame);
@@ -539,5 +542,11 @@ final class CalleeSession implements FrameHandler {
 
     SentFailures sentFailures() {
         return sentFailures;
+    }
+
+    /// The codec of the [Agreements], once the peer has made its offer.
+    @Nullable
+    ValueCodec agreed() {
+        return agreed;
     }
 }

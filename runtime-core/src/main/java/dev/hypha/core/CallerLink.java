@@ -14,6 +14,7 @@ import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
@@ -66,6 +67,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private volatile boolean retired;
     private volatile boolean parted;
     private volatile boolean closed;
+    private volatile @Nullable ValueCodec agreed;
 
     /// The owner of the connection.
     interface Owner {
@@ -240,6 +242,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 }
                 node.peers().changed();
             }
+            case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
             case FrameType.FACTS -> {
@@ -484,5 +487,11 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private static boolean mayMove(SpawnedCall<?> call) {
         return call.call().function().traits().idempotent()
                 && call.call().placement().rules().node().isEmpty();
+    }
+
+    /// The codec of the [Agreements], once the peer has made its offer.
+    @Nullable
+    ValueCodec agreed() {
+        return agreed;
     }
 }

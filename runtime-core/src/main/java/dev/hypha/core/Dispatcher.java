@@ -4,6 +4,8 @@ import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionTraits;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
 import dev.hypha.transport.OutgoingBody;
 import java.util.Optional;
 import java.util.Set;
@@ -184,18 +186,27 @@ final class Dispatcher {
     /// Encodes the arguments immediately, because the program may change them before the frame is written.
     ///
     /// @return false if they cannot be encoded, and the call has therefore failed
+    @SuppressWarnings("ReferenceEquality") // equal agreements are one object
     private static boolean encodeArguments(SpawnedCall<?> call, CallerLink link) {
         SpawnExtras more = call.extras();
-        if (more.body == null) {
+        @Nullable ValueCodec agreed = call.agreedWith(link);
+        if (more.body == null || (more.agreed != null && more.agreed != agreed)) {
             OutgoingBody body = link.connection().newBody();
             try {
-                call.writeArguments(body);
+                if (more.body != null) { // this node may have other definitions than the last one
+                    more.arguments = call.call()
+                            .function()
+                            .readArguments(new WireReader(call.origin().values(), more.copyOfBody()));
+                    more.dropBody();
+                }
+                call.writeArguments(body, agreed);
             } catch (RuntimeException | Error e) {
                 body.close();
                 call.fail(unencodable(call, e));
                 return false;
             }
             more.body = body;
+            more.agreed = agreed;
         }
         return true;
     }

@@ -123,7 +123,7 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
             }
             runsOn(Thread.currentThread());
             if (begin()) {
-                if (CallRecorder.isOn()) {
+                if (CallRecorder.timesCalls()) {
                     CallRecorder.run(this);
                 } else {
                     String unusedOutcome = runFunction();

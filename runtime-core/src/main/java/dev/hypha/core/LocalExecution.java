@@ -47,7 +47,7 @@ final class LocalExecution extends Execution {
             call.extras().arguments = call.origin().isolation().arguments(call.call()); // for another attempt
         }
         WireWriter out = Isolation.writer(call.origin().values());
-        call.writeArguments(out);
+        call.writeArguments(out, null);
         return function.readArguments(new WireReader(unit.values(), out.buffer().flip()));
     }
 

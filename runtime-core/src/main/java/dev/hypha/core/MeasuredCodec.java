@@ -51,7 +51,12 @@ final class MeasuredCodec implements ValueCodec {
 
     @Override
     public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
-        return new MeasuredCodec(codec.forStore(fields), writing, reading);
+        return around(codec.forStore(fields));
+    }
+
+    /// Adds the work of another codec to these measurements.
+    ValueCodec around(ValueCodec other) {
+        return new MeasuredCodec(other, writing, reading);
     }
 
     CodecReadings readings() {

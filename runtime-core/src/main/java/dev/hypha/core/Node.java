@@ -141,6 +141,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     private CalleeSession accept(Connection connection) {
         CalleeSession session = new CalleeSession(parts, connection);
         parts.executions().add(session);
+        parts.agreements().offer(connection);
         parts.gossip().opened(connection);
         parts.services().opened(connection);
         parts.events().connectionOpened(connection, RuntimeEvent.Opening.ACCEPTED, 0);

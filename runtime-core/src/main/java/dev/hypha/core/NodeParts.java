@@ -27,6 +27,7 @@ final class NodeParts {
     private final NodeFacts facts;
     private final Hello hello;
     private final Unit classPath;
+    private final Agreements agreements;
     private final NodeUnits units;
     private final NodeEvents events;
     private final Timers timers;
@@ -79,6 +80,7 @@ final class NodeParts {
         ValueCodec values = listeners == null ? spec.values() : new MeasuredCodec(spec.values());
         ValueCodec results = spec.values() instanceof ForyCodec fory ? fory.renewing() : values;
         this.classPath = new Unit("", spec.catalogues(), functions, values, results, Catalogues.context());
+        this.agreements = new Agreements(spec.values(), values);
         this.units = new NodeUnits(this, classPath, spec.bindings());
         this.timers = new Timers(identity.id().name());
         this.executions = new Executions(this, identity.resources(), spec.options());
@@ -291,5 +293,9 @@ final class NodeParts {
 
     CoarseClock clock() {
         return clock;
+    }
+
+    Agreements agreements() {
+        return agreements;
     }
 }

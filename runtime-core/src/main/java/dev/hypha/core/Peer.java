@@ -179,6 +179,7 @@ final class Peer implements AutoCloseable {
             reachedNanos = null;
             CallerLink opening = new CallerLink(node, opened, this);
             own = opening;
+            node.agreements().offer(opened);
             lastHello = opened.peer().hello();
             lastFacts = opening.callee().facts();
             links.add(opening);

@@ -149,7 +149,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         } else {
             OutgoingBody encoded = session.connection().newBody();
             try {
-                OutcomeFrame.writeResult(function, value, unit.writer(encoded));
+                OutcomeFrame.writeResult(function, value, unit.writer(encoded, session.agreed()));
                 result = encoded;
             } catch (OutOfMemoryError e) {
                 encoded.close();
@@ -227,7 +227,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             out.append(encoded);
             encoded.close();
         } else {
-            OutcomeFrame.writeResult(function, result, unit.writer(out));
+            OutcomeFrame.writeResult(function, result, unit.writer(out, session.agreed()));
         }
     }
 

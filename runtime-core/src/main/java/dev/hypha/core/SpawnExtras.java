@@ -8,6 +8,7 @@ import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.placement.internal.SpreadCounts;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.OutgoingBody;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -107,6 +108,10 @@ final class SpawnExtras {
     @Nullable
     OutgoingBody body;
 
+    /// The codec of the [Agreements] that has written the body, if one has.
+    @Nullable
+    ValueCodec agreed;
+
     /// The arguments as they were when the call was spawned. Set if the call has waited on this node, because the
     /// program may have changed them since.
     @Nullable
@@ -157,6 +162,12 @@ final class SpawnExtras {
     synchronized ByteBuffer copyOfBody() {
         ByteBuffer written = Objects.requireNonNull(body).buffer().duplicate().flip();
         return ByteBuffer.allocate(written.remaining()).put(written).flip();
+    }
+
+    /// Frees a body that is encoded again.
+    synchronized void dropBody() {
+        Objects.requireNonNull(body).close();
+        body = null;
     }
 
     /// Records the node of a failed attempt. A second failure on one node begins a new round over all nodes.

@@ -17,6 +17,7 @@ import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireWriter;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
@@ -269,7 +270,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         if (more.body != null) {
             out.append(more.body);
         } else {
-            writeArguments(out);
+            writeArguments(out, agreedWith(link));
         }
         if (cancelRequested) {
             link.sendCancel(id);
@@ -279,10 +280,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     /// Writes the arguments as they were when the call was spawned. If they cannot have changed, these are the
     /// current ones.
     @SuppressWarnings("unchecked") // the call was made with this function's own argument record
-    void writeArguments(WireWriter out) {
+    void writeArguments(WireWriter out, @Nullable ValueCodec agreed) {
         @Nullable Object kept = known().arguments;
         ((FunctionDescriptor<Object, ?>) call().function())
-                .writeArguments(kept == null ? call().arguments() : kept, origin().writer(out));
+                .writeArguments(kept == null ? call().arguments() : kept, origin().writer(out, agreed));
+    }
+
+    /// A unit on the callee has types of its own, on which nothing was agreed.
+    @Nullable
+    ValueCodec agreedWith(CallerLink link) {
+        return call().unit().isEmpty() ? link.agreed() : null;
     }
 
     @Override

@@ -114,10 +114,11 @@ final class Unit implements InstalledUnit {
         return new WireReader(results, bytes);
     }
 
-    WireWriter writer(WireWriter out) {
-        return isClassPath()
+    /// @param agreed with the reader, for the types of the class path
+    WireWriter writer(WireWriter out, @Nullable ValueCodec agreed) {
+        return isClassPath() && agreed == null
                 ? out
-                : new WireWriter(values, out.buffer()) {
+                : new WireWriter(isClassPath() && agreed != null ? agreed : values, out.buffer()) {
                     @Override
                     protected void grow(int needed) {
                         out.ensure(needed);

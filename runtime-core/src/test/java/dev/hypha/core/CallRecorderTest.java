@@ -92,6 +92,24 @@ final class CallRecorderTest {
         }
     }
 
+    @Test
+    void aUsualRecordingHasOnlySlowCalls() throws IOException, InterruptedException {
+        try (Node here = node("slow");
+                Recording recording = new Recording()) {
+            recording.start();
+            assertFalse(CallRecorder.isOn());
+            here.spawn(TestFunctionsCalls.sleep(50)).join();
+            assertTrue(Node.awaitQuiet(List.of(here), ChannelFixture.WAIT));
+            recording.dump(folder.resolve("slow.jfr"));
+        }
+        assertEquals(
+                List.of("dev.hypha.SlowCall sleep on slow: success"),
+                RecordingFile.readAllEvents(folder.resolve("slow.jfr")).stream()
+                        .filter(event -> event.hasField("node") && "slow".equals(event.getString("node")))
+                        .map(event -> event.getEventType().getName() + " " + line(event))
+                        .toList());
+    }
+
     private static String line(RecordedEvent event) {
         String function = event.getString("function");
         return function.substring(function.lastIndexOf('.') + 1) + " on " + event.getString("node") + ": "

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.codec.CatalogueSet;
+import dev.hypha.codec.CodecLimits;
 import dev.hypha.codec.ForyCodec;
 import dev.hypha.security.Authorizer;
 import dev.hypha.transport.Transport;
@@ -10,6 +11,9 @@ import java.util.Map;
 
 /// Creates nodes.
 final class TestNodes {
+    /// The name of a node that runs no calls.
+    static final String CLIENT = "only-a-client";
+
     private static final CatalogueSet CATALOGUES = CatalogueSet.find(TestNodes.class.getClassLoader());
     private static final ForyCodec VALUES = new ForyCodec(CATALOGUES);
 
@@ -33,10 +37,31 @@ final class TestNodes {
 
     private static Node node(
             String name, Transport transport, Authorizer authorizer, NodeOptions options, Map<String, Long> resources) {
+        return node(name, transport, authorizer, options, resources, VALUES);
+    }
+
+    static Node node(String name, Transport transport, CodecLimits limits) {
+        return node(
+                name,
+                transport,
+                Authorizer.ALLOW_ALL,
+                NodeOptions.DEFAULT,
+                Map.of(),
+                new ForyCodec(CATALOGUES, limits));
+    }
+
+    private static Node node(
+            String name,
+            Transport transport,
+            Authorizer authorizer,
+            NodeOptions options,
+            Map<String, Long> resources,
+            ForyCodec values) {
         return Node.start(new NodeSpec(
-                new NodeSpec.NodeIdentity("test", new NodeId(name), true, Map.of(), List.of(), resources),
+                new NodeSpec.NodeIdentity(
+                        "test", new NodeId(name), !name.equals(CLIENT), Map.of(), List.of(), resources),
                 CATALOGUES,
-                VALUES,
+                values,
                 Map.of(),
                 transport,
                 authorizer,

@@ -51,6 +51,9 @@ public final class FrameType {
     /// A version of a unit of code that the callee offers, or no longer offers.
     public static final byte UNIT = 28;
 
+    /// The records that the sender can read in a fixed form.
+    public static final byte FORMS = 29;
+
     /// Connect a sender to the receiver of a name.
     public static final byte CHANNEL_OPEN = 32;
     /// Bytes of a channel.

@@ -36,6 +36,7 @@ public final class ForyCodec implements ValueCodec {
     private final EnginePool<Decoder> decoders;
     private final Shapes shapes;
     private final Gauge gauge;
+    private volatile @Nullable FixedForms fixedForms;
 
     /// Creates a codec with the default limits.
     ///
@@ -121,6 +122,30 @@ public final class ForyCodec implements ValueCodec {
         return new RenewingCodec(this, () -> new ForyCodec(catalogues, limits, false, List.of()));
     }
 
+    private FixedForms fixed() {
+        FixedForms known = fixedForms;
+        if (known == null) {
+            known = new FixedForms(catalogues, limits);
+            fixedForms = known;
+        }
+        return known;
+    }
+
+    /// Identifies the definitions of the records that this codec can also read in a fixed form, which is faster.
+    ///
+    /// @return the ids, for [#agreedWith] on other nodes
+    public List<Long> fixedForms() {
+        return fixed().ids();
+    }
+
+    /// Returns a codec for values that only one running peer reads. They must not be stored.
+    ///
+    /// @param ofPeer its [#fixedForms]
+    /// @return a codec that writes the fixed form where both have the same definition
+    public ValueCodec agreedWith(Set<Long> ofPeer) {
+        return new AgreedCodec(this, fixed().among(ofPeer));
+    }
+
     /// Generates the code for all types of the catalogues, so that no call has to wait for it. This takes about
     /// 30 ms for each record, and a third of a second for the first one. Run it on a separate thread at start-up;
     /// the codec can be used at the same time.
@@ -142,7 +167,7 @@ public final class ForyCodec implements ValueCodec {
 
     @Override
     public @Nullable Object read(WireReader in) {
-        return read(in, 0, null);
+        return FixedForms.begins(in) ? fixed().read(in) : read(in, 0, null);
     }
 
     @Override

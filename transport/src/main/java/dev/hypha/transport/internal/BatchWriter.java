@@ -132,7 +132,7 @@ final class BatchWriter extends FrameWriter {
         ByteBuf reference = pooled.size() >= referenceMin ? pooled.reference() : null;
         if (reference == null) {
             ensure(pooled.size());
-            buffer().put(pooled.content());
+            pooled.copyTo(buffer());
         } else {
             tail = reference;
         }

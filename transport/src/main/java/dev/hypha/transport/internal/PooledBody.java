@@ -67,12 +67,13 @@ final class PooledBody extends OutgoingBody {
         return pooled == null ? null : pooled.retainedSlice(0, size());
     }
 
-    /// Returns the written bytes, for the caller to copy.
-    ByteBuffer content() {
+    /// Copies the written bytes.
+    void copyTo(ByteBuffer target) {
         if (closed) {
             throw new IllegalStateException("the body is closed");
         }
-        return buffer().duplicate().flip();
+        int size = size();
+        target.put(target.position(), buffer(), 0, size).position(target.position() + size);
     }
 
     @Override

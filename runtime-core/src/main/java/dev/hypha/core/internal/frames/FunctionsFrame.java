@@ -26,7 +26,7 @@ public record FunctionsFrame(List<Long> ready, List<Long> unbound) implements Ou
         return new FunctionsFrame(ids(in), ids(in));
     }
 
-    private static List<Long> ids(WireReader in) {
+    static List<Long> ids(WireReader in) {
         int count = in.readVarInt();
         if (count < 0 || count > COUNT_MAX) {
             throw new WireException("HYP-WIRE-003 " + Integer.toUnsignedString(count) + " functions, at most "
