@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The queries as jobs of a cluster whose two workers are in two JVMs, over TCP.
+/// The queries as jobs of a cluster whose two workers are in two JVMs, over TCP. They deliver exactly once, with a
+/// checkpoint each second.
 public final class TwoProcesses implements FileEngine, StreamExtension {
     private @Nullable ClusterRuntime here;
 
@@ -29,7 +30,7 @@ public final class TwoProcesses implements FileEngine, StreamExtension {
 
     @Override
     public boolean runs(Query query) {
-        return query == Query.COUNT_JSON || query == Query.SESSIONS;
+        return query != Query.COUNT_ONE_FILE;
     }
 
     @Override
@@ -44,11 +45,14 @@ public final class TwoProcesses implements FileEngine, StreamExtension {
 
     @Override
     public void run(Query query, Path input, Path output) throws IOException, InterruptedException {
-        StreamSpec spec = StreamSpec.parse("""
+        StreamSpec spec = StreamSpec.parse(
+                """
                 name: %s
                 program: {name: access-logs, query: %s, input: '%s', output: '%s'}
                 execution: {workers: 2}
-                """.formatted(output.getFileName(), query, input, output));
+                delivery: exactly-once
+                checkpoint: {every: 1s, store: file, path: '%s'}
+                """.formatted(output.getFileName(), query, input, output, output.resolveSibling("checkpoints")));
         var _ = StreamCluster.submit(nodes(), spec).join();
     }
 
