@@ -216,9 +216,10 @@ Queries the state of a cluster, the files of its nodes, or local files.
       --explain            Also show what ran on which node, and the bytes that
                              moved.
   -f, --queries=FILE       A file of queries with semicolons between them.
-      --file=NAME=PATH     A local file, folder or pattern as a table: Parquet,
-                             CSV or JSON Lines; repeat for more. A cluster is
-                             then only asked with --peer.
+      --file=NAME=PATH     A local file, folder or pattern, or s3:
+                             //bucket/prefix, as a table: Parquet, CSV or JSON
+                             Lines; repeat for more. A cluster is then only
+                             asked with --peer.
       --format=NAME=OPTIONS
                            How its files are read, as in
                              sales='encoding=windows-1252 separator=semicolon'.

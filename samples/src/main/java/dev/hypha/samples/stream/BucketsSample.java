@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Three workers without a shared folder count views from bucket to bucket. Half way, all are killed and replaced by
-/// empty ones, which find the job in the bucket. Look at [#job], and at the nodes' two lines in [#call].
+/// empty ones, which find the job in the bucket. Look at [#job], and at the nodes' settings in [#call].
 @Command(
         name = "hypha sample buckets",
         description = "Streams from bucket to bucket, and replaces all workers half way.")
@@ -58,6 +59,12 @@ public final class BucketsSample implements Callable<Integer> {
 
     @Option(names = "--keys-file", paramLabel = "FILE", description = "Its keys; dummy-id and dummy-secret by default.")
     private @Nullable Path keysFile;
+
+    @Option(
+            names = "--trust-file",
+            paramLabel = "FILE",
+            description = "The root of its certificate, unless the JDK knows that.")
+    private @Nullable Path trustFile;
 
     private BucketsSample() {}
 
@@ -88,16 +95,19 @@ public final class BucketsSample implements Callable<Integer> {
                     ? keysFile.toAbsolutePath()
                     : Files.writeString(
                             folder.resolve("keys"), "aws_access_key_id=dummy-id\naws_secret_access_key=dummy-secret\n");
-            S3Storage.configure(Map.of("endpoint", endpoint, "region", region, "keys-file", keys.toString()));
+            Map<String, String> settings =
+                    new TreeMap<>(Map.of("endpoint", endpoint, "region", region, "keys-file", keys.toString()));
+            if (trustFile != null) {
+                settings.put("trust-file", trustFile.toAbsolutePath().toString());
+            }
+            S3Storage.configure(settings);
             ObjectPath top = new ObjectPath(bucket, "sample-" + UUID.randomUUID());
             ObjectStore store = ObjectStore.get();
             store.checkWriting(top);
             System.out.println("Everything is in " + top + " at " + endpoint);
-            Files.writeString(folder.resolve("node.yaml"), """
-                    s3: {endpoint: '%s', region: '%s', keys-file: '%s'}
-                    jobs: {store: s3, path: '%s/checkpoints'}
-                    """.formatted(
-                            endpoint, region, keys.toString().replace("'", "''"), top));
+            StringBuilder config = new StringBuilder("jobs: {store: s3, path: '" + top + "/checkpoints'}\ns3:\n");
+            settings.forEach((key, value) -> config.append("  %s: '%s'%n".formatted(key, value.replace("'", "''"))));
+            Files.writeString(folder.resolve("node.yaml"), config);
             try {
                 return count(store, top, folder).print() ? 0 : 1;
             } finally {

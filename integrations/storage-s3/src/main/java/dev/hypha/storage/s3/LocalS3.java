@@ -114,18 +114,19 @@ public final class LocalS3 implements AutoCloseable {
     public void restart() throws IOException, InterruptedException {
         close();
         Path log = folder.resolve("weed.log");
-        Process started = new ProcessBuilder(command)
-                .directory(folder.toFile())
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // A new master pauses for 15 s before each volume but the first.
+        builder.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
+        Process started = builder.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         process = started;
-        ObjectPath probe = new ObjectPath(BUCKET, ".hypha/started");
+        ObjectPath probe = new ObjectPath(BUCKET, ".hypha/started-" + started.pid());
         for (long begun = System.nanoTime(); ; Thread.sleep(100)) {
             try {
                 store.createBucket(BUCKET);
-                store.save(probe, new byte[1]);
-                store.delete(List.of(probe));
+                store.checkWriting(probe); // a single write can succeed before it is ready for more
                 return;
             } catch (ObjectStoreException e) {
                 if (!started.isAlive() || System.nanoTime() - begun > START_MAX.toNanos()) {

@@ -8,5 +8,4 @@
 @NullMarked
 package dev.hypha.graph.internal.engine;
 
-import dev.hypha.graph.internal.Links;
 import org.jspecify.annotations.NullMarked;
