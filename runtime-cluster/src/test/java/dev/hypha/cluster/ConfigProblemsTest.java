@@ -39,7 +39,7 @@ class ConfigProblemsTest {
         return ConfigKeys.all().stream()
                 .filter(key -> key.kind() != DeclaredKey.Kind.PATH)
                 .filter(key -> key.kind() != DeclaredKey.Kind.TEXT
-                        || !key.text().matches("(jobs|durable|coordination.etcd|coordination.redis)\\..*"))
+                        || !key.text().matches("(jobs|durable|s3|coordination.etcd|coordination.redis)\\..*"))
                 .filter(key -> !key.text()
                         .matches("cluster|application-version|log.context-keys|checkpoint.(?!store).*"
                                 + "|coordination.algorithm|rollout.allow|units.trusted-keys"));

@@ -119,9 +119,11 @@ final class FixedForms {
                 return leaf;
             }
             present = plain.isEnum() && isPlain(plain) ? FixedParts.OfEnum.of(plain) : ofRecord(plain);
-        } else if (type instanceof ParameterizedType generic
-                && generic.getActualTypeArguments().length == 1
-                && of(generic.getActualTypeArguments()[0]) instanceof FixedForm inner) {
+        } else if (type instanceof ParameterizedType generic && generic.getActualTypeArguments().length == 1) {
+            FixedForm inner = of(generic.getActualTypeArguments()[0]);
+            if (inner == null) {
+                return null;
+            }
             present = generic.getRawType().equals(List.class)
                     ? new FixedParts.OfList(inner)
                     : generic.getRawType().equals(Optional.class) ? new FixedParts.OfOptional(inner) : null;

@@ -84,8 +84,10 @@ enum FixedLeaf implements FixedForm {
             case LONGS -> out.writeLongs((long[]) value);
             case FLOATS -> out.writeFloats((float[]) value);
             case DOUBLES -> out.writeDoubles((double[]) value);
-            case INSTANT ->
-                writePair(((Instant) present(value)).getEpochSecond(), ((Instant) present(value)).getNano(), out);
+            case INSTANT -> {
+                Instant time = (Instant) present(value);
+                writePair(time.getEpochSecond(), time.getNano(), out);
+            }
             case DURATION ->
                 writePair(((Duration) present(value)).toSeconds(), ((Duration) present(value)).toNanosPart(), out);
             case DATE -> out.writeLong(((LocalDate) present(value)).toEpochDay());

@@ -94,7 +94,7 @@ class FixedFormTest {
                     items.stream().toList(),
                     nulls.stream().toList(),
                     Arrays.asList(items.toArray(Item[]::new)))) {
-                Order sent = new Order(null, each, null);
+                Order sent = new Order(null, each, Optional.empty());
                 Order got = (Order) Wire.roundTrip(agreed(ORDERS, ORDERS), sent);
                 assertEquals(sent, got);
                 assertEquals(

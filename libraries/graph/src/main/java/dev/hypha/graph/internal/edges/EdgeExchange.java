@@ -6,13 +6,22 @@ import dev.hypha.graph.Partitioner;
 import dev.hypha.graph.internal.Links;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Lets the workers read a file of edges once between them, and send each edge to those whom it concerns. Each reads a
 /// range if the file allows that, and otherwise the first reads all. Every method needs all workers.
 final class EdgeExchange implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(EdgeExchange.class);
+
     final EdgeShare share;
 
     /// Whether a worker gets only the edges that lead to its vertices.
@@ -49,14 +58,40 @@ final class EdgeExchange implements Closeable {
 
     /// Fills the share. Returns false, on all workers alike, if each must scan the source itself.
     boolean read() throws IOException {
-        if (!NumberMail.gather(links, assignment, share.isUsable() ? fileBytes : -1).stream()
-                .allMatch(each -> each[0] == fileBytes && fileBytes >= 0)) {
+        if (!allSay(share.isUsable() && fileBytes >= 0)) {
             return false;
         }
-        return read(true)
-                || (NumberMail.gather(links, assignment, share.isUsable() ? 1 : 0).stream()
-                                .allMatch(each -> each[0] == 1)
-                        && read(false));
+        Path file = reader.source().edges();
+        long changed = changeTime(file);
+        if (!allHave(fileBytes) || !(allHave(changed) || allHave(checksum(file)))) {
+            LOG.warn(
+                    "{} differs between the workers' nodes, so the result may be wrong; give each the same file", file);
+            return false;
+        }
+        return (read(true) || (allSay(share.isUsable()) && read(false)))
+                && allSay(changeTime(file) == changed && Files.size(file) == fileBytes);
+    }
+
+    private boolean allHave(long own) throws IOException {
+        return NumberMail.gather(links, assignment, own).stream().allMatch(each -> each[0] == own);
+    }
+
+    private boolean allSay(boolean own) throws IOException {
+        return allHave(own ? 1 : 0) && own;
+    }
+
+    private static long changeTime(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS);
+    }
+
+    private static long checksum(Path file) throws IOException {
+        CRC32C sum = new CRC32C();
+        try (FileChannel in = FileChannel.open(file)) {
+            for (ByteBuffer block = ByteBuffer.allocate(1 << 16); in.read(block) >= 0; block.clear()) {
+                sum.update(block.flip());
+            }
+        }
+        return sum.getValue();
     }
 
     private boolean read(boolean byRanges) throws IOException {

@@ -59,6 +59,8 @@ public final class TopologyLoader {
         this.mayRepeatEdges = !needs.neighbours() && !source.simple() && !hasOnlyIncoming;
     }
 
+    /// Loads the part of a source that one worker has.
+    ///
     /// @param links if all workers load at the same time, and can exchange edges
     public static Topology load(
             GraphSource source,
