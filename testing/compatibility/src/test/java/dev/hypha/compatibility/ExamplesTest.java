@@ -96,6 +96,8 @@ class ExamplesTest {
     private static final String STREAM_IMPORTS = Stream.of(
                     "examples.streams",
                     "dev.hypha.checkpoint",
+                    "dev.hypha.sql",
+                    "dev.hypha.storage.s3",
                     "dev.hypha.stream",
                     "dev.hypha.stream.avro",
                     "dev.hypha.stream.connect",
@@ -173,7 +175,7 @@ class ExamplesTest {
                 SURROUNDINGS.resolveSibling("streams/Alerts.java")));
         for (Example each : examples) {
             String name = "Example" + bySource.size();
-            boolean isOfStreams = ROOT.relativize(each.file()).toString().matches("\\w+[/\\\\]stream.*");
+            boolean isOfStreams = ROOT.relativize(each.file()).toString().matches("\\w+[/\\\\](stream|buckets).*");
             String header = isOfStreams ? "package stream" + bySource.size() + "; " + STREAM_IMPORTS : IMPORTS;
             sources.add(Files.writeString(folder.resolve(name + ".java"), each.source(header, name)));
             bySource.put(name + ".java", each);

@@ -5,6 +5,7 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +24,17 @@ final class MasterRecords {
 
     private static final String PART = "job";
 
+    /// Each request to a bucket costs money. A change of a record checks the term anyway.
+    private static final Duration PAID_CHECK_PERIOD = Duration.ofSeconds(5);
+
     private final CheckpointStore store;
     private final StoreSettings settings;
     private final JobKind kind;
     private final String scope;
     private final Leadership leadership;
     private final long term;
+    private long checkedNanos = System.nanoTime();
+    private boolean hasWarned;
 
     /// The effects in order; those after a record that cannot be stored yet wait for it.
     private final Queue<MasterEffect> unsaved = new ArrayDeque<>();
@@ -117,12 +123,21 @@ final class MasterRecords {
         return outdone;
     }
 
-    /// Checks the term. May be called by any thread.
+    /// Checks the term. Called by one thread, which needs no lock.
     void check() {
+        long now = System.nanoTime();
+        if (settings.store().equals("s3") && now - checkedNanos < PAID_CHECK_PERIOD.toNanos()) {
+            return;
+        }
+        checkedNanos = now;
         try {
             look();
+            hasWarned = false;
         } catch (RuntimeException e) {
-            LOG.warn("it is unknown whether this node still leads jobs: {}", e.toString());
+            if (!hasWarned) {
+                LOG.warn("it is unknown whether this node still leads jobs: {}", e.toString());
+            }
+            hasWarned = true;
         }
     }
 
