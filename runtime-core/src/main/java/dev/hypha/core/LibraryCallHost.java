@@ -65,7 +65,7 @@ final class LibraryCallHost implements CallHost {
         if (executions.held().isHolding()
                 || node.departure().isRetired()
                 || node.refusalToStart(function, true) != null
-                || !Placer.admits(node.self(), placement.rules())
+                || !admits(placement)
                 || !executions.hasRoom(resources)) {
             return 0;
         }
@@ -75,6 +75,11 @@ final class LibraryCallHost implements CallHost {
         BoundFunctions.@Nullable Entry entry =
                 node.units().of(function).functions().get(function.id());
         return entry == null ? slots : Math.min(slots, executions.processors().roomToPull(entry.profile(), declared));
+    }
+
+    @Override
+    public boolean admits(Placement placement) {
+        return Placer.admits(node.self(), placement.rules());
     }
 
     @Override

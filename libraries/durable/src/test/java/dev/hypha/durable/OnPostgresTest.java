@@ -1,7 +1,14 @@
 package dev.hypha.durable;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.Taint;
+import dev.hypha.testkit.internal.Await;
+import java.sql.Connection;
+import java.sql.Statement;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// The tests of the API once more, on PostgreSQL.
 @Tag("process")
@@ -11,6 +18,29 @@ class OnPostgresTest {
         @Override
         TestDatabase newDatabase() throws Exception {
             return TestDatabase.postgres();
+        }
+
+        @Test
+        void aCallIsNotStartedIfItsNodeWasCordonedDuringItsClaim() throws Exception {
+            start();
+            passTurn(); // creates the tables
+            database.sql("CREATE TABLE gate (id int)");
+            database.sql(
+                    "CREATE FUNCTION pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM 1 FROM gate; RETURN NEW; END'");
+            database.sql(
+                    "CREATE TRIGGER pass BEFORE UPDATE ON $queue FOR EACH ROW WHEN (NEW.state = 'running') EXECUTE FUNCTION pass()");
+            try (Connection connection = database.source().getConnection();
+                    Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                statement.execute("LOCK TABLE gate");
+                durable.submit("id", ScriptsCalls.once("a"));
+                Await.until(() -> database.count("pg_locks WHERE relation = 'gate'::regclass AND NOT granted") > 0);
+                runtime.taint(runtime.self().id(), Taint.noSchedule("hypha.dev/cordoned"));
+            }
+            Await.until(() -> database.count("$queue WHERE token = 0 OR state = 'running'") == 0);
+            assertEquals(0, scripts.starts("a"));
+            runtime.taint(runtime.self().id());
+            assertEquals("a done", join("id"));
         }
     }
 

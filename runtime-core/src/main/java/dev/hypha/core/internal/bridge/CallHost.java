@@ -35,6 +35,9 @@ public interface CallHost {
     /// is fenced or cordoned against them.
     int room(FunctionDescriptor<?, ?> function, Placement placement);
 
+    /// Whether the node's labels and taints allow a placement, whatever its load.
+    boolean admits(Placement placement);
+
     /// Starts one attempt of a call on this node. Without room it ends as `NotStarted`: at once, or within
     /// moments if it gets no processor.
     StoredRun.Control start(Call<?> call, StoredRun run);

@@ -237,7 +237,7 @@ final class Claimer {
                             slots)) {
                 Run run = new Run(runs, source.queue.number, claim, source.code, 1);
                 started++;
-                start(run, lease);
+                start(run, lease, source);
             }
             return started;
         } finally {
@@ -258,7 +258,7 @@ final class Claimer {
                 Run run = new Run(runs, reserved.source().queue.number, claim, reserved.source().code, unused);
                 unused = 0;
                 suspect = run;
-                start(run, reserved.lease());
+                start(run, reserved.lease(), reserved.source());
                 return Result.DONE;
             }
             store.claims().unreserve(reserved.lease(), reserved.seq());
@@ -269,9 +269,11 @@ final class Claimer {
     }
 
     /// The run is in the table before the lease is checked, so a lapse either stops it or prevents its start.
-    private void start(Run run, long lease) {
+    /// The placement is checked again, because a slow claim may bring calls that were submitted after a cordon.
+    private void start(Run run, long lease, Source source) {
         runs.add(run);
-        run.start(() -> leases.current().equals(OptionalLong.of(lease)));
+        run.start(() -> leases.current().equals(OptionalLong.of(lease))
+                && context.host().admits(source.queue.placement));
     }
 
     private Claims.Claimant as(long lease, Source source) {

@@ -121,7 +121,7 @@ public final class Run implements StoredRun {
 
     // ---- starting
 
-    /// @param allowed whether the lease is still valid; asked last, because decoding takes time
+    /// @param allowed whether the lease and the placement still hold; asked last, because decoding takes time
     void start(BooleanSupplier allowed) {
         Call<?> decoded;
         try {
