@@ -36,10 +36,15 @@ record JsonFields(Map<String, String> kinds) {
         switch (value) {
             case Map<?, ?> map -> map.forEach((key, each) -> collect(path + "." + key, key.toString(), each, compared));
             case List<?> list -> list.forEach(each -> collect(path + "[]", name, each, compared));
-            case String text -> kinds.put(path, compared.contains(name) ? "'" + text + "'" : "a text");
+            case String text -> kinds.put(path, compared.contains(name) ? "'" + steady(text) + "'" : "a text");
             case Number _ -> kinds.put(path, "a number");
             case Boolean _ -> kinds.put(path, "true or false");
             case null, default -> kinds.putIfAbsent(path, "null");
         }
+    }
+
+    /// A task that polls changes between these two states from one command to the next.
+    private static String steady(String text) {
+        return text.equals("running") || text.equals("waiting") ? "running or waiting" : text;
     }
 }
