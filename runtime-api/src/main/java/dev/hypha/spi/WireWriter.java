@@ -34,7 +34,10 @@ public class WireWriter {
     ///
     /// @param replacement where to write, from its position on
     protected final void buffer(ByteBuffer replacement) {
-        buffer = replacement.order(ByteOrder.LITTLE_ENDIAN);
+        // Many threads share an empty buffer, and would compete for each write to it.
+        buffer = replacement.order() == ByteOrder.LITTLE_ENDIAN
+                ? replacement
+                : replacement.order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /// Makes sure that bytes can be put into [#buffer].

@@ -70,4 +70,24 @@ abstract class CreditContract extends FrameContract {
         sender.join();
         server.awaitFrames(100);
     }
+
+    /// A call whose deadline passes in the queue releases its arguments there.
+    @Test
+    void framesThatShrinkWhileTheyWaitLeaveTheirRoom() throws Exception {
+        serving.close();
+        serving = open(options().windowBytes(64 * 1024));
+        dialWith(options().queuedBytesMax(1 << 20));
+        server.consuming = false;
+        server.remembering = false;
+        Connection connection = connect();
+        connection.send(new TestFrame(0, new byte[100_000]));
+        for (int id = 1; id <= 30; id++) {
+            server.awaitFrames(id);
+            TestFrame frame = new TestFrame(id, new byte[100_000]);
+            Thread sender = Thread.startVirtualThread(() -> connection.send(frame));
+            Await.until("the sender of frame " + id + " has room", () -> !sender.isAlive());
+            frame.isReleased = true;
+            server.connection().consumed(server.unconsumed.getAndSet(0));
+        }
+    }
 }

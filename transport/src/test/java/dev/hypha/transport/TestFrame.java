@@ -10,6 +10,7 @@ final class TestFrame implements OutgoingFrame {
     final boolean control;
     final AtomicInteger written = new AtomicInteger();
     final AtomicInteger dropped = new AtomicInteger();
+    volatile boolean isReleased;
     volatile CloseReason reason = new CloseReason(CloseReason.Kind.LOCAL, "not yet dropped");
 
     TestFrame(long id, byte[] body) {
@@ -44,6 +45,6 @@ final class TestFrame implements OutgoingFrame {
 
     @Override
     public int queuedBytes() {
-        return body.length;
+        return isReleased ? 0 : body.length;
     }
 }

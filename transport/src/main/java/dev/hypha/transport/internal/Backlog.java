@@ -1,5 +1,8 @@
 package dev.hypha.transport.internal;
 
+import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.FrameWriter;
+import dev.hypha.transport.OutgoingFrame;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,16 +27,34 @@ final class Backlog {
         this.bytesMax = bytesMax;
     }
 
-    void added(int bytes) {
-        if (bytes >= COUNTED_MIN) {
-            counted.addAndGet(bytes);
+    /// Keeps the size of a frame, which changes if its call ends while it waits.
+    private record Counted(OutgoingFrame frame, int bytes) implements OutgoingFrame {
+        @Override
+        public void writeTo(FrameWriter out) {
+            frame.writeTo(out);
+        }
+
+        @Override
+        public void dropped(CloseReason reason) {
+            frame.dropped(reason);
         }
     }
 
-    /// Notes that a frame has left the queue. Called by the owner of the right to write.
-    void removed(int bytes) {
-        if (bytes >= COUNTED_MIN) {
-            counted.addAndGet(-bytes);
+    /// Counts a frame, and returns what stands for it in the queue.
+    OutgoingFrame added(OutgoingFrame frame) {
+        int bytes = frame.queuedBytes();
+        if (bytes < COUNTED_MIN) {
+            return frame;
+        }
+        Counted queued = new Counted(frame, bytes);
+        counted.addAndGet(bytes);
+        return queued;
+    }
+
+    /// Notes that a result of [#added] has left the queue. Called by the owner of the right to write.
+    void removed(OutgoingFrame queued) {
+        if (queued instanceof Counted large) {
+            counted.addAndGet(-large.bytes);
         }
     }
 

@@ -44,8 +44,7 @@ final class Outbox {
         if (frame.control()) {
             control.add(frame);
         } else {
-            backlog.added(frame.queuedBytes());
-            data.add(frame);
+            data.add(backlog.added(frame));
         }
     }
 
@@ -111,7 +110,7 @@ final class Outbox {
         if (frame == null) {
             return false;
         }
-        backlog.removed(frame.queuedBytes());
+        backlog.removed(frame);
         if (frame instanceof LastFrame closing) {
             last = closing;
             return false;

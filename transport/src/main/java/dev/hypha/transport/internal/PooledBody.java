@@ -6,6 +6,7 @@ import dev.hypha.transport.OutgoingBody;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /// A body that starts as a small array on the heap, which is enough for most bodies, and continues in pooled memory.
@@ -13,7 +14,7 @@ final class PooledBody extends OutgoingBody {
     private static final int HEAP_START = 256;
     private static final int HEAP_MAX = 2048;
 
-    private static final byte[] NOTHING = {};
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).order(ByteOrder.LITTLE_ENDIAN);
 
     private final ByteBufAllocator memory;
     private final int bytesMax;
@@ -80,7 +81,7 @@ final class PooledBody extends OutgoingBody {
     public void close() {
         if (!closed) {
             closed = true;
-            buffer(ByteBuffer.wrap(NOTHING));
+            buffer(NOTHING);
             if (pooled != null) {
                 pooled.release();
                 pooled = null;
