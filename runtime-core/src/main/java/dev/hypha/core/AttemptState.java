@@ -41,7 +41,7 @@ abstract class AttemptState<R> extends Handle<R> implements IdRing.Entry {
     private volatile @Nullable Object target;
     /// The id of the call on the link; 0 before it is written.
     private volatile long callId;
-    /// A byte and not an int, so that a call fits into 64 bytes.
+    /// A byte and not an int, because a program may hold millions of calls.
     private volatile byte stage;
 
     AttemptState(Call<R> call) {

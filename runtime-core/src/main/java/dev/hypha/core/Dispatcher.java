@@ -5,7 +5,6 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.ValueCodec;
-import dev.hypha.spi.WireReader;
 import dev.hypha.transport.OutgoingBody;
 import java.util.Optional;
 import java.util.Set;
@@ -176,7 +175,7 @@ final class Dispatcher {
             return;
         }
         if (call.isDone()) {
-            call.known().release(); // it may have ended before the arguments were written
+            call.releaseArguments(); // it may have ended before the arguments were written
             return;
         }
         call.goesTo(link);
@@ -186,18 +185,16 @@ final class Dispatcher {
     /// Encodes the arguments immediately, because the program may change them before the frame is written.
     ///
     /// @return false if they cannot be encoded, and the call has therefore failed
-    @SuppressWarnings("ReferenceEquality") // equal agreements are one object
     private static boolean encodeArguments(SpawnedCall<?> call, CallerLink link) {
-        SpawnExtras more = call.extras();
+        @Nullable EncodedArguments before = call.encoded;
         @Nullable ValueCodec agreed = call.agreedWith(link);
-        if (more.body == null || (more.agreed != null && more.agreed != agreed)) {
+        if (before == null || !before.suit(agreed)) {
             OutgoingBody body = link.connection().newBody();
             try {
-                if (more.body != null) { // this node may have other definitions than the last one
-                    more.arguments = call.call()
-                            .function()
-                            .readArguments(new WireReader(call.origin().values(), more.copyOfBody()));
-                    more.dropBody();
+                if (before != null) { // this node may have other definitions than the last one
+                    call.extras().arguments =
+                            before.decode(call.call().function(), call.origin().values());
+                    call.releaseArguments();
                 }
                 call.writeArguments(body, agreed);
             } catch (RuntimeException | Error e) {
@@ -205,8 +202,7 @@ final class Dispatcher {
                 call.fail(unencodable(call, e));
                 return false;
             }
-            more.body = body;
-            more.agreed = agreed;
+            call.encoded = new EncodedArguments(body, agreed);
         }
         return true;
     }

@@ -33,15 +33,15 @@ final class LocalExecution extends Execution {
     /// Returns the arguments of a call as a unit's function needs them.
     @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
     static Object argumentsFor(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
+        @Nullable EncodedArguments encoded = call.encoded;
         if (unit.isClassPath() || function == call.call().function()) {
             @Nullable Object kept = call.known().takeArguments();
-            if (kept != null || call.known().body == null) {
+            if (kept != null || encoded == null) {
                 return kept == null ? unit.isolation().arguments(call.call()) : kept;
             }
         }
-        if (call.known().body != null) { // it was on another node, and the program may have changed its arguments since
-            return function.readArguments(
-                    new WireReader(unit.values(), call.known().copyOfBody()));
+        if (encoded != null) { // it was on another node, and the program may have changed its arguments since
+            return encoded.decode(function, unit.values());
         }
         if (call.known().arguments == null && !call.call().function().traits().argumentsImmutable()) {
             call.extras().arguments = call.origin().isolation().arguments(call.call()); // for another attempt

@@ -8,21 +8,17 @@ import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.placement.internal.SpreadCounts;
-import dev.hypha.spi.ValueCodec;
-import dev.hypha.transport.OutgoingBody;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Data that only some spawned calls need: calls with a deadline, with arguments that are encoded before they are
-/// sent, with a checkpoint, or with more than one attempt.
+/// Data that only some spawned calls need: calls with a deadline, with a checkpoint, or with more than one
+/// attempt.
 final class SpawnExtras {
     private static final Failure NOT_PLACED = new Failure.NotStarted("not placed");
 
@@ -105,13 +101,6 @@ final class SpawnExtras {
     /// The node that may have run this detached call already, and to which it was sent again.
     volatile @Nullable NodeId onlyNode;
 
-    @Nullable
-    OutgoingBody body;
-
-    /// The codec of the [Agreements] that has written the body, if one has.
-    @Nullable
-    ValueCodec agreed;
-
     /// The arguments as they were when the call was spawned. Set if the call has waited on this node, because the
     /// program may have changed them since.
     @Nullable
@@ -156,18 +145,6 @@ final class SpawnExtras {
             arguments = null;
         }
         return kept;
-    }
-
-    /// Copies the encoded arguments. They are empty if the call has ended.
-    synchronized ByteBuffer copyOfBody() {
-        ByteBuffer written = Objects.requireNonNull(body).buffer().duplicate().flip();
-        return ByteBuffer.allocate(written.remaining()).put(written).flip();
-    }
-
-    /// Frees a body that is encoded again.
-    synchronized void dropBody() {
-        Objects.requireNonNull(body).close();
-        body = null;
     }
 
     /// Records the node of a failed attempt. A second failure on one node begins a new round over all nodes.
@@ -255,9 +232,6 @@ final class SpawnExtras {
     synchronized void release() {
         if (deadlineTimer != null) {
             deadlineTimer.cancel(false);
-        }
-        if (body != null) {
-            body.close();
         }
     }
 }

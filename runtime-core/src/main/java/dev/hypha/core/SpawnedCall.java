@@ -23,7 +23,6 @@ import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameWriter;
-import dev.hypha.transport.OutgoingBody;
 import dev.hypha.transport.OutgoingFrame;
 import java.time.Duration;
 import java.util.Optional;
@@ -49,6 +48,9 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     private volatile boolean cancelRequested;
     private final boolean detached;
     private volatile @Nullable SpawnExtras extras;
+
+    /// Set if the arguments can change and have been sent, until the call ends.
+    volatile @Nullable EncodedArguments encoded;
 
     SpawnedCall(Call<R> call, NodeParts node, long sequence, @Nullable Execution parent, boolean detached) {
         super(Unit.keptInOwn(call));
@@ -233,6 +235,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         if (!(target() instanceof CallerLink link)) {
             return;
         }
+        @Nullable EncodedArguments arguments = encoded; // first, as the end of the call removes them
         if (isDone()) {
             link.notSent();
             forgetTarget();
@@ -267,8 +270,8 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 link.knows(Features.NAMES) ? call.name().orElse(null) : null,
                 link.knows(Features.LOG_CONTEXT) ? more.logEntries : LogEntries.NONE,
                 more.checkpoint);
-        if (more.body != null) {
-            out.append(more.body);
+        if (arguments != null) {
+            arguments.appendTo(out);
         } else {
             writeArguments(out, agreedWith(link));
         }
@@ -309,8 +312,8 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     @Override
     public int queuedBytes() {
-        @Nullable OutgoingBody body = known().body;
-        return body == null ? 0 : body.size();
+        @Nullable EncodedArguments arguments = encoded;
+        return arguments == null ? 0 : arguments.size();
     }
 
     // ---- the end of an attempt
@@ -401,6 +404,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         if (parent != null) {
             parent.family().remove(this);
         }
+        releaseArguments();
         @Nullable SpawnExtras more = extras;
         if (more != null) {
             leaveNode();
@@ -410,6 +414,14 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 more.checkpoint = null;
                 forgetCheckpoint();
             }
+        }
+    }
+
+    void releaseArguments() {
+        @Nullable EncodedArguments arguments = encoded;
+        if (arguments != null) {
+            encoded = null;
+            arguments.release();
         }
     }
 
