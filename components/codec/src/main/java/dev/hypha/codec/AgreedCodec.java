@@ -7,24 +7,31 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Writes records in their fixed form if one peer has the same, and all other values as ever.
-record AgreedCodec(ForyCodec codec, Map<Class<?>, FixedRecord> shared) implements ValueCodec {
+/// Writes records, and lists of one record, in their fixed form if one peer has the same, and all other values as ever.
+///
+/// @param alone the records that are still tried as a value
+/// @param inLists those that are still tried as the elements of a value
+record AgreedCodec(ForyCodec codec, Map<Class<?>, FixedRecord> alone, Map<Class<?>, FixedRecord> inLists)
+        implements ValueCodec {
     @Override
     public void write(@Nullable Object value, WireWriter out) {
-        FixedRecord form = value == null ? null : shared.get(value.getClass());
+        Object first = FixedParts.OfList.firstOf(value);
+        Object sample = first == null ? value : first;
+        Map<Class<?>, FixedRecord> shared = first == null ? alone : inLists;
+        FixedRecord form = sample == null ? null : shared.get(sample.getClass());
         if (form == null) {
             codec.write(value, out);
-        } else if (!writeFixed(form, value, new FixedWriter(codec, out))) {
-            shared.remove(Objects.requireNonNull(value).getClass()); // each further attempt could cost an exception
+        } else if (!writeFixed(form, first != null, value, new FixedWriter(codec, out))) {
+            shared.remove(Objects.requireNonNull(sample).getClass()); // each further attempt could cost an exception
             codec.write(value, out);
         }
     }
 
-    private static boolean writeFixed(FixedRecord form, @Nullable Object value, FixedWriter out) {
+    private static boolean writeFixed(FixedRecord form, boolean isList, @Nullable Object value, FixedWriter out) {
         try {
-            out.writeByte(FixedForms.MARK);
+            out.writeByte(isList ? FixedForms.LIST_MARK : FixedForms.MARK);
             out.writeLong(form.id);
-            form.write(value, out);
+            (isList ? form.ofList() : form).write(value, out);
             if (out.written() <= FixedWriter.BYTES_MAX) {
                 return true;
             }

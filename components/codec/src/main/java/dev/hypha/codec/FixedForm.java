@@ -10,14 +10,20 @@ interface FixedForm {
     /// Two nodes that have the same text for a type have the same form.
     String definition();
 
+    /// How deep the forms within it are nested.
+    default int depth() {
+        return 0;
+    }
+
     void write(@Nullable Object value, FixedWriter out);
 
     @Nullable
     Object read(WireReader in, Budget budget);
 
-    /// Counts the records, lists and elements of one value, so that it stays far below the limits of memory.
+    /// Counts the records and elements of one value. Beyond a few dozen, Fory's generated code is faster, and its
+    /// definitions hardly count.
     final class Budget {
-        static final int OBJECTS_MAX = 1 << 16;
+        static final int OBJECTS_MAX = 128;
 
         private int left = OBJECTS_MAX;
 

@@ -22,8 +22,13 @@ final class FixedForms {
     /// What such a value begins with. Those of Fory begin with 0.
     static final byte MARK = (byte) 0xF1;
 
+    /// What a list of one such record begins with.
+    static final byte LIST_MARK = (byte) 0xF2;
+
     /// Far below the default of `depthMax`.
     private static final int DEPTH_MAX = 16;
+
+    private static final Set<Type> GENERIC = Set.of(Optional.class, List.class, Set.class, Map.class);
 
     private final CatalogueSet catalogues;
     private final WireErrors refusals;
@@ -84,31 +89,17 @@ final class FixedForms {
         List<FixedForm> parts = new ArrayList<>();
         int depth = 0;
         for (RecordComponent each : type.getRecordComponents()) {
-            FixedForm part = of(
-                    each.getType() == List.class || each.getType() == Optional.class
-                            ? each.getGenericType()
-                            : each.getType());
+            FixedForm part = of(GENERIC.contains(each.getType()) ? each.getGenericType() : each.getType());
             if (part == null) {
                 return;
             }
             parts.add(part);
-            depth = Math.max(depth, depthOf(part));
+            depth = Math.max(depth, part.depth());
             definition.append(';').append(each.getName()).append(':').append(part.definition());
         }
-        if (depth < DEPTH_MAX) {
+        if (depth < DEPTH_MAX && parts.size() <= FixedHandles.COMPONENTS_MAX) {
             byType.put(type, new FixedRecord(type, StableHash.of(definition.toString()), parts, depth + 1));
         }
-    }
-
-    private static int depthOf(FixedForm form) {
-        if (form instanceof FixedParts.OrNull(FixedForm present)) {
-            return depthOf(present);
-        } else if (form instanceof FixedParts.OfList(FixedForm element)) {
-            return 1 + depthOf(element);
-        } else if (form instanceof FixedParts.OfOptional(FixedForm content)) {
-            return 1 + depthOf(content);
-        }
-        return form instanceof FixedRecord record ? record.depth : 0;
     }
 
     private @Nullable FixedForm of(Type type) {
@@ -119,16 +110,27 @@ final class FixedForms {
                 return leaf;
             }
             present = plain.isEnum() && isPlain(plain) ? FixedParts.OfEnum.of(plain) : ofRecord(plain);
-        } else if (type instanceof ParameterizedType generic && generic.getActualTypeArguments().length == 1) {
-            FixedForm inner = of(generic.getActualTypeArguments()[0]);
-            if (inner == null) {
-                return null;
-            }
-            present = generic.getRawType().equals(List.class)
-                    ? new FixedParts.OfList(inner)
-                    : generic.getRawType().equals(Optional.class) ? new FixedParts.OfOptional(inner) : null;
+        } else if (type instanceof ParameterizedType generic && GENERIC.contains(generic.getRawType())) {
+            present = ofGeneric(generic.getRawType(), generic.getActualTypeArguments());
         }
         return present == null ? null : new FixedParts.OrNull(present);
+    }
+
+    private @Nullable FixedForm ofGeneric(Type raw, Type[] arguments) {
+        FixedForm first = of(arguments[0]);
+        if (first == null) {
+            return null;
+        } else if (raw.equals(Optional.class)) {
+            return new FixedParts.OfOptional(first);
+        } else if (raw.equals(List.class)) {
+            return new FixedParts.OfList(first);
+        } else if (first.depth() > 0) {
+            return null; // the constructor of a key could make two of them equal
+        } else if (raw.equals(Set.class)) {
+            return new FixedHashed.OfSet(first);
+        }
+        FixedForm values = of(arguments[1]);
+        return values == null ? null : new FixedHashed.OfMap(first, values);
     }
 
     List<Long> ids() {
@@ -147,18 +149,20 @@ final class FixedForms {
     }
 
     static boolean begins(WireReader in) {
-        return in.remaining() > 0 && in.buffer().get(in.buffer().position()) == MARK;
+        byte first = in.remaining() > 0 ? in.buffer().get(in.buffer().position()) : 0;
+        return first == MARK || first == LIST_MARK;
     }
 
+    @Nullable
     Object read(WireReader in) {
         int before = in.remaining();
-        byte unusedMark = in.readByte();
+        boolean isList = in.readByte() == LIST_MARK;
         int place = Arrays.binarySearch(ids, in.readLong());
         if (place < 0) {
             throw WireErrors.malformed("a value has a fixed form that this node has not offered");
         }
         try {
-            Object value = byId[place].read(in, new FixedForm.Budget());
+            Object value = (isList ? byId[place].ofList() : byId[place]).read(in, new FixedForm.Budget());
             if (before - in.remaining() > FixedWriter.BYTES_MAX) {
                 throw WireErrors.malformed("a value is too large for the fixed form");
             }

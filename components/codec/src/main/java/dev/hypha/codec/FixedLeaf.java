@@ -6,6 +6,10 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +38,9 @@ enum FixedLeaf implements FixedForm {
     INSTANT(Instant.class),
     DURATION(Duration.class),
     DATE(LocalDate.class),
+    TIME(LocalTime.class),
+    DATE_TIME(LocalDateTime.class),
+    OFFSET_DATE_TIME(OffsetDateTime.class),
     ID(UUID.class),
     DECIMAL(BigDecimal.class);
 
@@ -91,6 +98,13 @@ enum FixedLeaf implements FixedForm {
             case DURATION ->
                 writePair(((Duration) present(value)).toSeconds(), ((Duration) present(value)).toNanosPart(), out);
             case DATE -> out.writeLong(((LocalDate) present(value)).toEpochDay());
+            case TIME -> out.writeLong(((LocalTime) present(value)).toNanoOfDay());
+            case DATE_TIME -> writeDateTime((LocalDateTime) present(value), out);
+            case OFFSET_DATE_TIME -> {
+                OffsetDateTime time = (OffsetDateTime) present(value);
+                writeDateTime(time.toLocalDateTime(), out);
+                out.writeInt(time.getOffset().getTotalSeconds());
+            }
             case ID -> {
                 out.writeLong(((UUID) present(value)).getMostSignificantBits());
                 out.writeLong(((UUID) present(value)).getLeastSignificantBits());
@@ -106,6 +120,15 @@ enum FixedLeaf implements FixedForm {
     private static void writePair(long whole, int nanos, FixedWriter out) {
         out.writeLong(whole);
         out.writeInt(nanos);
+    }
+
+    private static void writeDateTime(LocalDateTime value, FixedWriter out) {
+        DATE.write(value.toLocalDate(), out);
+        TIME.write(value.toLocalTime(), out);
+    }
+
+    private static LocalDateTime readDateTime(WireReader in) {
+        return LocalDate.ofEpochDay(in.readLong()).atTime(LocalTime.ofNanoOfDay(in.readLong()));
     }
 
     private static void writeDecimal(BigDecimal value, FixedWriter out) {
@@ -139,6 +162,9 @@ enum FixedLeaf implements FixedForm {
             case INSTANT -> Instant.ofEpochSecond(in.readLong(), in.readInt());
             case DURATION -> Duration.ofSeconds(in.readLong(), in.readInt());
             case DATE -> LocalDate.ofEpochDay(in.readLong());
+            case TIME -> LocalTime.ofNanoOfDay(in.readLong());
+            case DATE_TIME -> readDateTime(in);
+            case OFFSET_DATE_TIME -> readDateTime(in).atOffset(ZoneOffset.ofTotalSeconds(in.readInt()));
             case ID -> new UUID(in.readLong(), in.readLong());
             case DECIMAL -> BigDecimal.valueOf(in.readLong(), in.readByte());
         };

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The fixed forms that are neither leaves nor records.
+/// The fixed forms of null, `Optional`, lists and enums.
 final class FixedParts {
     private FixedParts() {}
 
@@ -19,6 +19,11 @@ final class FixedParts {
         @Override
         public String definition() {
             return present.definition().concat("?");
+        }
+
+        @Override
+        public int depth() {
+            return present.depth();
         }
 
         @Override
@@ -42,6 +47,11 @@ final class FixedParts {
         }
 
         @Override
+        public int depth() {
+            return 1 + content.depth();
+        }
+
+        @Override
         public void write(@Nullable Object value, FixedWriter out) {
             content.write(((Optional<?>) Objects.requireNonNull(value)).orElse(null), out);
         }
@@ -57,21 +67,34 @@ final class FixedParts {
         private static final Set<Class<?>> IMMUTABLE =
                 Set.copyOf(List.of(List.of().getClass(), List.of(1).getClass()));
 
+        /// The first element of a value, if that is such a list.
+        static @Nullable Object firstOf(@Nullable Object value) {
+            return value instanceof List<?> list && fits(list) && !list.isEmpty() ? list.getFirst() : null;
+        }
+
+        private static boolean fits(List<?> list) {
+            return list.getClass() == ArrayList.class || IMMUTABLE.contains(list.getClass());
+        }
+
         @Override
         public String definition() {
             return element.definition().concat(" list");
         }
 
         @Override
+        public int depth() {
+            return 1 + element.depth();
+        }
+
+        @Override
         public void write(@Nullable Object value, FixedWriter out) {
             List<?> list = (List<?>) Objects.requireNonNull(value);
-            boolean isMutable = list.getClass() == ArrayList.class;
-            if (!isMutable && !IMMUTABLE.contains(list.getClass())) {
+            if (!fits(list)) {
                 throw new IllegalArgumentException("another kind of list");
             }
             int size = list.size();
             out.budget.take(size);
-            out.writeBoolean(isMutable);
+            out.writeBoolean(list instanceof ArrayList);
             out.writeVarInt(size);
             for (int each = 0; each < size; each++) {
                 element.write(list.get(each), out);

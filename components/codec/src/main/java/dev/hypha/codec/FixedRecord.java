@@ -3,11 +3,11 @@ package dev.hypha.codec;
 import dev.hypha.spi.WireReader;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Constructor;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,59 +16,57 @@ final class FixedRecord implements FixedForm {
     /// A hash of its name, and of the names and forms of its components.
     final long id;
 
-    /// How deep the forms within it are nested.
-    final int depth;
+    private final int depth;
 
     private final Class<?> type;
-    private final FixedForm[] parts;
+    private final List<FixedForm> parts;
 
-    /// Made for the first value, because a node uses few of its types.
-    private @Nullable Access access;
-
-    private static final class Access {
-        final Method[] accessors;
-        final Constructor<?> constructor;
-
-        /// Whether Fory would do more with it than to copy its components.
-        final boolean isSpecial;
-
-        Access(Class<?> type) throws NoSuchMethodException {
-            RecordComponent[] components = type.getRecordComponents();
-            Class<?>[] types = new Class<?>[components.length];
-            accessors = new Method[components.length];
-            boolean special = false;
-            for (int each = 0; each < components.length; each++) {
-                types[each] = components[each].getType();
-                accessors[each] = components[each].getAccessor();
-                accessors[each].setAccessible(true);
-            }
-            for (Field each : type.getDeclaredFields()) {
-                for (Annotation annotation : each.getAnnotations()) {
-                    special |= annotation.annotationType().getName().contains(".fory.");
-                }
-            }
-            for (Method each : Serializable.class.isAssignableFrom(type) ? type.getDeclaredMethods() : new Method[0]) {
-                special |=
-                        Set.of("writeReplace", "readResolve", "writeExternal").contains(each.getName());
-            }
-            constructor = type.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
-            isSpecial = special;
-        }
-    }
+    // Made for the first value, because a node uses few of its types.
+    private volatile @Nullable MethodHandle writer;
+    private volatile @Nullable MethodHandle reader;
 
     FixedRecord(Class<?> type, long id, List<FixedForm> parts, int depth) {
         this.type = type;
         this.id = id;
-        this.parts = parts.toArray(new FixedForm[0]);
+        this.parts = List.copyOf(parts);
         this.depth = depth;
     }
 
-    private Access access() throws NoSuchMethodException {
-        Access known = access;
+    FixedForm ofList() {
+        return new FixedParts.OfList(new FixedParts.OrNull(this));
+    }
+
+    /// Whether Fory would do more with it than to copy its components.
+    private boolean isSpecial() {
+        boolean special = false;
+        for (Field each : type.getDeclaredFields()) {
+            for (Annotation annotation : each.getAnnotations()) {
+                special |= annotation.annotationType().getName().contains(".fory.");
+            }
+        }
+        for (Method each : Serializable.class.isAssignableFrom(type) ? type.getDeclaredMethods() : new Method[0]) {
+            special |= Set.of("writeReplace", "readResolve", "writeExternal").contains(each.getName());
+        }
+        return special;
+    }
+
+    private MethodHandle writer() throws ReflectiveOperationException {
+        MethodHandle known = writer;
         if (known == null) {
-            known = new Access(type);
-            access = known;
+            if (isSpecial()) {
+                throw new IllegalArgumentException("no plain record");
+            }
+            known = FixedHandles.writer(type, parts);
+            writer = known;
+        }
+        return known;
+    }
+
+    private MethodHandle reader() throws ReflectiveOperationException {
+        MethodHandle known = reader;
+        if (known == null) {
+            known = FixedHandles.reader(type, parts);
+            reader = known;
         }
         return known;
     }
@@ -79,17 +77,16 @@ final class FixedRecord implements FixedForm {
     }
 
     @Override
+    public int depth() {
+        return depth;
+    }
+
+    @Override
     public void write(@Nullable Object value, FixedWriter out) {
         out.budget.take(1);
         try {
-            Access known = access();
-            if (known.isSpecial || !type.isInstance(value)) {
-                throw new IllegalArgumentException("no plain record of this type");
-            }
-            for (int each = 0; each < parts.length; each++) {
-                parts[each].write(known.accessors[each].invoke(value), out);
-            }
-        } catch (ReflectiveOperationException e) {
+            writer().invokeExact(out, (Object) type.cast(Objects.requireNonNull(value)));
+        } catch (Throwable e) {
             throw new IllegalArgumentException(e);
         }
     }
@@ -97,13 +94,11 @@ final class FixedRecord implements FixedForm {
     @Override
     public Object read(WireReader in, Budget budget) {
         budget.take(1);
-        @Nullable Object[] values = new @Nullable Object[parts.length];
-        for (int each = 0; each < parts.length; each++) {
-            values[each] = parts[each].read(in, budget);
-        }
         try {
-            return access().constructor.newInstance(values);
-        } catch (ReflectiveOperationException e) {
+            return (Object) reader().invokeExact(in, budget);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
             throw new IllegalArgumentException(e);
         }
     }

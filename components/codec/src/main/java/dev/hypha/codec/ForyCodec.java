@@ -143,7 +143,7 @@ public final class ForyCodec implements ValueCodec {
     /// @param ofPeer its [#fixedForms]
     /// @return a codec that writes the fixed form where both have the same definition
     public ValueCodec agreedWith(Set<Long> ofPeer) {
-        return new AgreedCodec(this, fixed().among(ofPeer));
+        return new AgreedCodec(this, fixed().among(ofPeer), fixed().among(ofPeer));
     }
 
     /// Generates the code for all types of the catalogues, so that no call has to wait for it. This takes about

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +51,20 @@ class FixedFormTest {
         assertEquals(
                 "f198b4e47ffdfcc3c0036162010001010700000001010101960000000000000002",
                 HexFormat.of().formatHex(Wire.bytes(agreed(ORDERS, ORDERS), ORDER)));
+    }
+
+    @Test
+    void aListHasTheFormIfItsElementsAreOfOneRecord() {
+        ValueCodec agreed = agreed(ORDERS, ORDERS);
+        List<Order> orders = new ArrayList<>(Arrays.asList(ORDER, null));
+        assertEquals(
+                "f298b4e47ffdfcc3c001020103616201000101070000000101010196000000000000000200",
+                HexFormat.of().formatHex(Wire.bytes(agreed, orders)));
+        assertEquals(orders, Wire.roundTrip(agreed, orders));
+
+        List<Record> mixed = List.of(ORDER, new Item(1, Size.LARGE));
+        assertArrayEquals(Wire.bytes(ORDERS, mixed), Wire.bytes(agreed, mixed));
+        assertEquals(FixedForms.MARK, Wire.bytes(agreed, ORDER)[0]);
     }
 
     @Test
@@ -131,5 +147,19 @@ class FixedFormTest {
                 assertTrue(e.getMessage().startsWith("HYP-"), e::toString);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, FixedHandles.COMPONENTS_MAX})
+    void theNarrowestAndTheWidestRecordKeepTheirOrder(int width) throws ReflectiveOperationException {
+        String components =
+                IntStream.range(0, width).mapToObj(each -> "long c" + each).collect(Collectors.joining(", "));
+        Class<?> type = new Compiled("odd.R", "package odd; public record R(" + components + ") {}").type("odd.R");
+        ForyCodec codec = codec(List.of(type));
+        Object sent = type.getConstructors()[0].newInstance(
+                IntStream.range(0, width).boxed().toArray());
+        byte[] bytes = Wire.bytes(agreed(codec, codec), sent);
+        assertEquals(FixedForms.MARK, bytes[0]);
+        assertEquals(sent, Wire.value(codec, bytes));
     }
 }
