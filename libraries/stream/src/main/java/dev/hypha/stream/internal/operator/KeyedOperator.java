@@ -47,7 +47,7 @@ public abstract class KeyedOperator implements Operator {
     /// Handles the mail of all workers.
     public abstract void receive(List<ByteReader> mail);
 
-    /// Writes to the store what the operator has received, but kept on the heap.
+    /// Writes to the store, or includes in the checkpoint, what the operator has received, but kept on the heap.
     public void beforeCheckpoint() {}
 
     /// Emits what is due, as long as the round has room.

@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The sessions of the latest mail, merged on the heap. Each event extends its session, and to change a stored one
-/// takes five operations of the store; so a session stays here, unless a checkpoint needs it or it meets a stored one.
+/// takes five operations of the store; so a session stays here, until it meets a stored one, or has not changed
+/// between two checkpoints.
 final class RecentSessions {
     private static final int SESSIONS_MAX = 1 << 16;
     private static final int BYTES_MAX = 4 << 20;
@@ -30,12 +31,16 @@ final class RecentSessions {
         void add(byte[] key, long start, long end, byte[] accumulator);
 
         boolean overlaps(byte[] key, long start, long end);
+
+        /// Copies a session that overlaps no stored one into the next checkpoint, and drains its accumulator.
+        void includeInCheckpoint(byte[] key, long start, long end, ByteWriter accumulator);
     }
 
     /// A session that overlaps no other recent one.
     static final class Recent {
         final byte[] key;
         private int slot;
+        private boolean hasChanged;
         long start;
         long end;
 
@@ -80,6 +85,7 @@ final class RecentSessions {
         Recent session = joined(sessions, key, start, end);
         firstEnd = Math.min(firstEnd, session.end);
         isSettled = false;
+        session.hasChanged = true;
         bytes += mail.length();
         cells.merge(session.slot, mail);
     }
@@ -157,9 +163,28 @@ final class RecentSessions {
         return store.overlaps(session.key, session.start, session.end) && store(session);
     }
 
-    void storeAll() {
+    /// Makes all sessions part of the next checkpoint. Idle ones are stored, or each checkpoint would copy them
+    /// again.
+    void beforeCheckpoint() {
+        storeEnded();
+        removeIf(session -> session.hasChanged ? storeIfOverlapping(session) : store(session));
+        isSettled = true;
+        for (List<Recent> sessions : byKey.values()) {
+            for (Recent session : sessions) {
+                session.hasChanged = false;
+                cells.write(session.slot, scratch);
+                store.includeInCheckpoint(session.key, session.start, session.end, scratch);
+            }
+        }
+    }
+
+    private void storeEnded() {
         ended.forEach(this::store);
         ended.clear();
+    }
+
+    private void storeAll() {
+        storeEnded();
         removeIf(this::store);
         cells.clear();
         slots = 0;

@@ -16,6 +16,10 @@ import java.util.SequencedMap;
 /// Aggregates sessions. Workers send parts of them, and the owner of a key merges those that overlap.
 final class SessionOperator extends KeyedOperator implements RecentSessions.Store {
     private record Session(long start, long end, ByteBuffer accumulator) {
+        static byte[] write(long start, long end, ByteWriter accumulator) {
+            return new ByteWriter().number(start).number(end).drain(accumulator).take();
+        }
+
         static Session read(ByteReader in) {
             return new Session(in.number(), in.number(), ByteBuffer.wrap(in.block()));
         }
@@ -100,7 +104,13 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
 
     @Override
     public void beforeCheckpoint() {
-        recent.storeAll();
+        recent.beforeCheckpoint();
+    }
+
+    @Override
+    public void includeInCheckpoint(byte[] key, long start, long end, ByteWriter accumulator) {
+        context.includeInCheckpoint(stored(key, end), Session.write(start, end, accumulator));
+        timers.includeInCheckpoint(end - 1, key);
     }
 
     @Override
@@ -153,14 +163,7 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
             }
         }
         cells.write(0, scratch);
-        context.store()
-                .put(
-                        stored(key, end),
-                        new ByteWriter()
-                                .number(start)
-                                .number(end)
-                                .drain(scratch)
-                                .take());
+        context.store().put(stored(key, end), Session.write(start, end, scratch));
         timers.set(end - 1, key);
     }
 

@@ -40,6 +40,9 @@ public interface StepContext {
     /// The worker's state.
     StateStore store();
 
+    /// Adds an entry to the checkpoint of this round, as if [#store] had it. See [KeyedOperator#beforeCheckpoint].
+    void includeInCheckpoint(byte[] key, byte[] value);
+
     /// Begins a key of this step's state. The key must end with one byte: its partition.
     ByteWriter key(char section);
 

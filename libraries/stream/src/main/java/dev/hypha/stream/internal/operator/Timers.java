@@ -60,6 +60,11 @@ final class Timers {
         }
     }
 
+    /// Sets a timer that only a restored job has.
+    void includeInCheckpoint(long time, byte[] key) {
+        context.includeInCheckpoint(stored(time, NOTHING, key), NOTHING);
+    }
+
     void cancel(long time, byte[] key) {
         context.store().delete(stored(time, NOTHING, key));
     }

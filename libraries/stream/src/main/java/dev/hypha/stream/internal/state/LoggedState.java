@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ public final class LoggedState implements StateStore {
     private final ByteWriter block = new ByteWriter();
     private final List<byte[]> log = new ArrayList<>();
     private long logBytes;
+
+    /// The entries of [#include].
+    private final List<Map.Entry<byte[], byte[]>> included = new ArrayList<>();
     /// The first checkpoint is a full copy, because the restored chunks may have the keys of other workers.
     private boolean needsCopy = true;
     private int logs;
@@ -50,6 +54,12 @@ public final class LoggedState implements StateStore {
         return !needsCopy && logBytes > LOG_BYTES_MAX / 2;
     }
 
+    /// Adds an entry to the next checkpoint only. The store must not have its key until then.
+    public void include(byte[] key, byte[] value) {
+        included.add(Map.entry(key, value));
+        logPut(key, value);
+    }
+
     /// Captures the state. The result stores it, on any thread, and returns all chunks that restore it.
     public Function<ChunkWriter, List<Chunk>> capture() {
         endBlock();
@@ -60,10 +70,13 @@ public final class LoggedState implements StateStore {
         log.clear();
         logBytes = 0;
         needsCopy = false;
+        List<Map.Entry<byte[], byte[]>> extra = List.copyOf(included);
+        included.clear();
+        extra.forEach(each -> logDelete(each.getKey()));
         if (copies) {
             logs = 0;
             StateStore.Snapshot snapshot = store.snapshot();
-            return chunks -> copy(snapshot, chunks);
+            return chunks -> copy(snapshot, extra, chunks);
         }
         return chunks -> {
             List<Chunk> longer = Stream.concat(chain.stream(), chunks.finish(changes).stream())
@@ -73,15 +86,17 @@ public final class LoggedState implements StateStore {
         };
     }
 
-    private List<Chunk> copy(StateStore.Snapshot snapshot, ChunkWriter chunks) {
+    private List<Chunk> copy(StateStore.Snapshot snapshot, List<Map.Entry<byte[], byte[]>> extra, ChunkWriter chunks) {
         ByteWriter out = new ByteWriter();
+        BiConsumer<byte[], byte[]> writer = (key, value) -> {
+            if (out.block(key).flag(true).block(value).size() >= ChunkWriter.BLOCK_BYTES) {
+                chunks.add(out.take());
+            }
+        };
         try (snapshot) {
-            snapshot.forEach((key, value) -> {
-                if (out.block(key).flag(true).block(value).size() >= ChunkWriter.BLOCK_BYTES) {
-                    chunks.add(out.take());
-                }
-            });
+            snapshot.forEach(writer);
         }
+        extra.forEach(each -> writer.accept(each.getKey(), each.getValue()));
         chain = chunks.finish(List.of(out.take()));
         room = chain.stream().mapToLong(Chunk::bytes).sum();
         return chain;
@@ -99,6 +114,10 @@ public final class LoggedState implements StateStore {
     @Override
     public void put(byte[] key, byte[] value) {
         store.put(key, value);
+        logPut(key, value);
+    }
+
+    private void logPut(byte[] key, byte[] value) {
         if (!needsCopy && block.block(key).flag(true).block(value).size() >= ChunkWriter.BLOCK_BYTES) {
             endBlock();
         }
@@ -107,6 +126,10 @@ public final class LoggedState implements StateStore {
     @Override
     public void delete(byte[] key) {
         store.delete(key);
+        logDelete(key);
+    }
+
+    private void logDelete(byte[] key) {
         if (!needsCopy && block.block(key).flag(false).size() >= ChunkWriter.BLOCK_BYTES) {
             endBlock();
         }

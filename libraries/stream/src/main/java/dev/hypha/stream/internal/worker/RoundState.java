@@ -1,6 +1,6 @@
 package dev.hypha.stream.internal.worker;
 
-import dev.hypha.stream.spi.StateStore;
+import dev.hypha.stream.internal.state.LoggedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /// What all steps of a worker share during a round: its order, its deadline, and the account of their time.
 final class RoundState {
     final WorkerContext context;
-    final StateStore store;
+    final LoggedState store;
     final List<Outbox> outboxes = new ArrayList<>();
     Round round = Round.NONE;
 
@@ -23,7 +23,7 @@ final class RoundState {
 
     private long deadline;
 
-    RoundState(WorkerContext context, StateStore store) {
+    RoundState(WorkerContext context, LoggedState store) {
         this.context = context;
         this.store = store;
     }

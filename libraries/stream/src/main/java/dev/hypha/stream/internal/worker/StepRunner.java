@@ -202,6 +202,11 @@ final class StepRunner implements StepContext {
     }
 
     @Override
+    public void includeInCheckpoint(byte[] key, byte[] value) {
+        roundState.store.include(key, value);
+    }
+
+    @Override
     public ByteWriter key(char section) {
         return new ByteWriter().fixed(stateId).octet(section);
     }

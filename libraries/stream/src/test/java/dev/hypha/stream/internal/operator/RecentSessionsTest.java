@@ -17,6 +17,7 @@ class RecentSessionsTest {
     private static final long STORED_KEY = 7;
 
     private final List<String> stored = new ArrayList<>();
+    private final List<Long> included = new ArrayList<>();
     private long counted;
     private final RecentSessions recent = new RecentSessions(LongCells.count(), new RecentSessions.Store() {
         @Override
@@ -27,6 +28,11 @@ class RecentSessionsTest {
         }
 
         @Override
+        public void includeInCheckpoint(byte[] key, long start, long end, ByteWriter accumulator) {
+            included.add(new ByteReader(accumulator.take()).number());
+        }
+
+        @Override
         public boolean overlaps(byte[] key, long start, long end) {
             return new ByteReader(key).number() == STORED_KEY;
         }
@@ -34,6 +40,11 @@ class RecentSessionsTest {
 
     private static byte[] bytes(long number) {
         return new ByteWriter().number(number).take();
+    }
+
+    private void storeIdle() {
+        recent.beforeCheckpoint();
+        recent.beforeCheckpoint();
     }
 
     private void add(long key, long time) {
@@ -63,11 +74,24 @@ class RecentSessionsTest {
     }
 
     @Test
+    void checkpointsCopyASessionWhileItChangesAndThenStoreIt() {
+        add(1, 0);
+        add(STORED_KEY, 0);
+        recent.beforeCheckpoint();
+        add(1, 5);
+        recent.beforeCheckpoint();
+        assertEquals(List.of("7: 0 to 10, 1"), stored);
+        storeIdle();
+        assertEquals(List.of(1L, 2L), included);
+        assertEquals(List.of("7: 0 to 10, 1", "1: 0 to 15, 2"), stored);
+    }
+
+    @Test
     void anEventJoinsTwoSessions() {
         add(1, 16);
         add(1, 0);
         add(1, 8);
-        recent.storeAll();
+        storeIdle();
         assertEquals(List.of("1: 0 to 26, 3"), stored);
     }
 
@@ -80,7 +104,7 @@ class RecentSessionsTest {
         add(STORED_KEY, 20);
         recent.settle();
         assertEquals(2, stored.size());
-        recent.storeAll();
+        storeIdle();
         assertEquals("1: 0 to 10, 1", stored.getLast()); // a checkpoint needs those that wait for room
     }
 
@@ -112,7 +136,7 @@ class RecentSessionsTest {
             add(event % keys, event * GAP);
         }
         assertTrue(events - counted <= (keys == 1 ? 16 : 1 << 16), () -> counted + " are stored");
-        recent.storeAll();
+        storeIdle();
         assertEquals(events, counted);
     }
 }
