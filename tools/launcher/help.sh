@@ -210,6 +210,7 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
               registers, locks and events, against bare Ratis, etcd (if installed) and one-way calls
   rollout     steps against Spring Batch on PostgreSQL; admission, restart and health checks at scale
   observation throughput with metrics and traces, against none
+  first-call  the first call with a record between two new JVMs, against one with two ints
   fan-out     a million calls at once, against the virtual-thread executor
 
 These run with JMH; without a name all of them do, which takes some minutes:

@@ -56,6 +56,7 @@ class BenchmarksTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            calls.FirstCall                       | list of records
             coordination.RolloutSpeed             | admitting, running and ending
             sql.SqlSpeed                          | Q22
             alerts.AlertQuality                   | points a second

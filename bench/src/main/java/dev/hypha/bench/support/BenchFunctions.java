@@ -2,6 +2,8 @@ package dev.hypha.bench.support;
 
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.bench.calls.Payload;
+import java.util.List;
+import java.util.Map;
 
 /// The measured functions.
 public final class BenchFunctions {
@@ -30,6 +32,19 @@ public final class BenchFunctions {
     @DistributedFunction
     public static Payload echo(Payload payload) {
         return payload;
+    }
+
+    /// A record with a collection.
+    public record Labelled(long id, Map<String, String> labels) {}
+
+    @DistributedFunction
+    public static Labelled echoLabelled(Labelled value) {
+        return value;
+    }
+
+    @DistributedFunction
+    public static List<Labelled> echoAll(List<Labelled> values) {
+        return values;
     }
 
     @DistributedFunction(nonBlocking = true)
