@@ -89,7 +89,7 @@ class BothFormsTest {
     }
 
     private Stream<String> words() {
-        return random.ints(random.nextInt(4) * random.nextInt(12), 0, 1_000)
+        return random.ints(random.nextLong(4) * random.nextInt(12), 0, 1_000)
                 .distinct()
                 .mapToObj(each -> "w" + each);
     }
