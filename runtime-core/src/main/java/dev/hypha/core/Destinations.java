@@ -46,15 +46,16 @@ final class Destinations {
         Call<?> call = spawned.call();
         Set<Object> tried = spawned.known().tried;
         Set<NodeId> failedAt = spawned.known().failedAt;
+        NodesView<Destination> remaining = remaining(current, spawned.known());
         @Nullable Destination chosen = movedTo(current, spawned);
         if (SuspectCalls.isSuspect(spawned)) {
-            @Nullable Destination usual = best(current, call, spawned.sequence(), tried, failedAt, null);
-            chosen = usual == null ? null : placeApart(current, spawned, usual);
+            @Nullable Destination usual = best(remaining, call, spawned.sequence(), tried, failedAt, null);
+            chosen = usual == null ? null : placeApart(remaining, spawned, usual);
             if (usual != null && chosen == null) {
                 return new Choice.Apart();
             }
         } else if (chosen == null) {
-            chosen = best(current, call, spawned.sequence(), tried, failedAt, spawned);
+            chosen = best(remaining, call, spawned.sequence(), tried, failedAt, spawned);
         }
         if (chosen != null) {
             node.health().placed(call, chosen.info().id());
@@ -72,6 +73,20 @@ final class Destinations {
         return unable == null
                 ? new Choice.Nowhere(tried.isEmpty() ? reasons.unplaced() : null)
                 : new Choice.Unable(unable);
+    }
+
+    /// A call may come back from a lost or draining node before the view shows that. Suspected nodes must then not
+    /// be left out in its favour.
+    private static NodesView<Destination> remaining(NodesView<Destination> current, SpawnExtras more) {
+        Set<Object> tried = more.tried;
+        if (tried.isEmpty()
+                || !(more.lastRefusal instanceof Failure.NotStarted)
+                || current.candidates().stream().noneMatch(Destination::isLastResort)) {
+            return current;
+        }
+        return current.next(current.candidates().stream()
+                .filter(each -> !tried.contains(each.info().id()))
+                .toList());
     }
 
     /// The node for which a call was taken back, if it still takes the call.

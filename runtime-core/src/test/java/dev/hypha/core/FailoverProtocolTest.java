@@ -19,6 +19,7 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.FrameType;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -224,6 +225,22 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
         JoinHandle<String> last = spawnedAtPeer(others);
         peer.send(FrameType.OUTCOME, 0, peer.next(FrameType.SPAWN).id(), out -> out.writeString("again"));
         assertEquals("again", outcome(last).orThrow());
+    }
+
+    @Test
+    void aSuspectGetsTheCallThatNoOtherNodeHasStarted() throws InterruptedException {
+        node.close();
+        node = TestNodes.node(TestNodes.CLIENT, new FakeTransport(network), OPTIONS);
+        try (Node suspect = TestNodes.node("suspect", new FakeTransport(network), OPTIONS)) {
+            Endpoint endpoint = Endpoint.parse("memory:suspect");
+            var _ = suspect.listen(endpoint);
+            node.peers().add(endpoint);
+            peer.accept();
+            node.peers().suspect(new NodeId("suspect"));
+            JoinHandle<String> handle = node.spawn(TestFunctionsCalls.whereAmI());
+            peer.send(FrameType.OUTCOME, NOT_STARTED, peer.next(FrameType.SPAWN).id(), out -> out.writeString("gone"));
+            assertEquals("suspect", outcome(handle).orThrow());
+        }
     }
 
     @Test
