@@ -66,6 +66,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     private volatile boolean retired;
     private volatile boolean parted;
+    private volatile boolean closing;
     private volatile boolean closed;
     private volatile @Nullable ValueCodec agreed;
 
@@ -124,7 +125,12 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     boolean isUsable() {
-        return !draining && !closed;
+        return !draining && !closing && !closed;
+    }
+
+    /// Notes that the connection has dropped a frame, which it does before it reports its end.
+    void closing() {
+        closing = true;
     }
 
     boolean isClosed() {

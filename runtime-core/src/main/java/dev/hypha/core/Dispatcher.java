@@ -45,7 +45,7 @@ final class Dispatcher {
             call.fail(new Failure.Cancelled(false, false));
             return;
         }
-        long seen = call.known().leftDrainingNode ? node.peers().destinations().viewNumber() : 0;
+        long seen = call.known().needsSuccessor ? node.peers().destinations().viewNumber() : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 @Nullable Failure refusal = runHere(call);
@@ -72,10 +72,10 @@ final class Dispatcher {
             case Choice.Unable _, Choice.Nowhere _
             when call.known().lastRun instanceof Failure.Moved -> waitToMove(call);
             case Choice.Unable _, Choice.Nowhere _
-            when call.known().leftDrainingNode && waitsForSuccessor(call, seen) -> {}
+            when call.known().needsSuccessor && waitsForSuccessor(call, seen) -> {}
             case Choice.Unable(var why) -> call.failUnplaced(why);
             case Choice.Nowhere(var why) -> {
-                if (why == null || call.known().leftDrainingNode) {
+                if (why == null || call.known().needsSuccessor) {
                     allRefused(call);
                 } else {
                     call.failUnplaced(why);
@@ -234,7 +234,7 @@ final class Dispatcher {
         }
     }
 
-    /// Lets a call of a draining node wait for another node, as it would if that node had been killed.
+    /// Lets a call of a draining or lost node wait for another node, or for the return of that one.
     ///
     /// @return false if it has waited long enough
     private boolean waitsForSuccessor(SpawnedCall<?> call, long view) {
@@ -242,8 +242,11 @@ final class Dispatcher {
         if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
             return false;
         }
-        more.tried = Set.of(); // the node may return under its name
-        waitForChange(call, view);
+        if (more.tried.isEmpty()) {
+            waitForChange(call, view);
+        } else {
+            tryAllAgain(call); // the node may be back already, and then no change follows
+        }
         return true;
     }
 
@@ -254,7 +257,11 @@ final class Dispatcher {
             call.failUnplaced(more.lastRefusal);
             return;
         }
-        more.tried = Set.of();
+        tryAllAgain(call);
+    }
+
+    private void tryAllAgain(SpawnedCall<?> call) {
+        call.extras().tried = Set.of();
         call.goesNowhere();
         dispatchAfter(call, MOVE_PAUSE_NANOS);
     }
@@ -263,7 +270,7 @@ final class Dispatcher {
     private void allRefused(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
         more.tried = Set.of();
-        more.leftDrainingNode = false;
+        more.needsSuccessor = false;
         if (fitsLater(call)) {
             long pause = MEMORY_PAUSE_NANOS << Math.min(more.laterWaits++, MEMORY_DOUBLINGS_MAX);
             dispatchAfter(call, ThreadLocalRandom.current().nextLong(pause / 2, pause));

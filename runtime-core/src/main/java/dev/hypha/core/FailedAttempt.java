@@ -40,8 +40,11 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             call.extras().lostWith(lost);
         }
         blameNode();
-        call.extras().leftDrainingNode = source instanceof CallerLink link
-                && link.isDraining()
+        if (call.isQueuedThere()) {
+            call.extras().placingUntilNanos = 0; // a node had accepted it, so an earlier wait for nodes is over
+        }
+        call.extras().needsSuccessor = source instanceof CallerLink link
+                && !link.isUsable()
                 && (isCutOff() || failure instanceof Failure.NotStarted)
                 && call.call().placement().rules().node().isEmpty();
         RetryDecision.Attempt attempt = RetryDecision.Attempt.of(call);

@@ -51,8 +51,8 @@ final class SpawnExtras {
     /// How often the call has waited for that.
     int laterWaits;
 
-    /// Whether the last node of the call was draining.
-    volatile boolean leftDrainingNode;
+    /// Whether the call has come back because its node drains or was lost.
+    volatile boolean needsSuccessor;
 
     /// Whether the [Balancing] has had the call.
     volatile boolean isBalanced;

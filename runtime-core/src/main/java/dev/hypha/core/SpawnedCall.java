@@ -303,6 +303,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
             }
             fail(new Failure.Incompatible("HYP-WIRE-004", reason.message(), false));
         } else if (target() instanceof CallerLink link) {
+            link.closing();
             attemptFailed(
                     new Failure.NotStarted("the connection to " + link.peerId() + " closed before the call was sent ("
                             + reason.message() + ")"),
