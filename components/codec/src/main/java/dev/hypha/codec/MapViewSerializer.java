@@ -25,6 +25,6 @@ final class MapViewSerializer<T extends Map<?, ?>> extends MapSerializer<T> {
         } else if (value.getClass() != type) {
             KeyRules.check(value.getClass(), entries.keySet(), value::containsKey);
         }
-        return entries;
+        return entries instanceof LinkedHashMap ? NullEntry.writable(entries, context.getBuffer()) : entries;
     }
 }

@@ -7,6 +7,7 @@ import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class OwnSerializers {
                 ConcurrentHashMap.KeySetView.class,
                 new KeySetViewSerializer(resolver, (Class) ConcurrentHashMap.KeySetView.class));
         resolver.registerInternalSerializer(EnumMap.class, new EnumMapSerializer(resolver));
+        resolver.registerInternalSerializer(HashMap.class, new NullEntry.HashMapSerializer(resolver));
         for (Class<?> type : StandIns.WRITERS) {
             resolver.registerInternalSerializer(
                     type,

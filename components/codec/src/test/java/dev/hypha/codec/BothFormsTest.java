@@ -112,7 +112,7 @@ class BothFormsTest {
         Map<String, Line> linked = new LinkedHashMap<>();
         words().forEach(each -> linked.put(each, line()));
         Map<String, Line> withNull = new HashMap<>(linked);
-        withNull.put(null, line());
+        withNull.put(null, random.nextBoolean() ? line() : null);
         withNull.put("none", null);
         return anyOf(List.of(linked, Map.copyOf(linked), new HashMap<>(linked), withNull, new TreeMap<>(linked)));
     }
