@@ -38,7 +38,7 @@ class BenchmarksTest {
             graphs.GraphSpeed                               | LCC
             graphs.GraphJobSpeed                            | rmat-8
             graphs.GraphCheckpoints FOLDER 8                | of CPU time
-            graphs.GraphProcesses FOLDER rmat-8             | an iteration
+            graphs.GraphProcesses FOLDER rmat-8             | of one thread
             cluster.FanOut                                  | ratio
             cluster.ClusterGrowth                           | of a stop
             code.CodeSpeed                                  | a metered call

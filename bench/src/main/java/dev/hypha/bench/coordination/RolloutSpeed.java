@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
 public final class RolloutSpeed {
     private static final int STAGES = 5;
     private static final int STEPS = 4;
+    private static final int WARM_UP_JOBS = Size.of(1000, 2);
     private static final int WAITING = Size.of(10_000, 100);
     private static final int INSTANCES = Size.of(1000, 10);
 
@@ -92,9 +93,12 @@ public final class RolloutSpeed {
         try (RolloutDriver _ = drive();
                 SpringBatch spring = new SpringBatch(STAGES * STEPS, false);
                 SpringBatch durable = new SpringBatch(STAGES * STEPS, true)) {
-            InTurns.compare("(warm-up)", 1, run, spring::run);
-            InTurns.compare("(warm-up)", 1, staged, durable::run);
-            InTurns.compare("(warm-up)", 1, run, spring::run);
+            InTurns.compare("in a new JVM / Spring Batch", 1, run, spring::run);
+            // The compiler counts calls, so a fixed time would not warm a slow machine up.
+            for (int job = 0; job < WARM_UP_JOBS; job++) {
+                (job % 2 == 0 ? run : staged).run();
+                (job % 2 == 0 ? spring : durable).run();
+            }
             InTurns.compare("20 empty steps in one stage / Spring Batch", 1, run, spring::run);
             InTurns.compare("the same / Spring Batch with fsync", 1, run, durable::run);
             InTurns.compare("the same / one write of a register", 1, run, () -> numbers.put("n", 1L));

@@ -1,7 +1,9 @@
 package dev.hypha.bench.graphs;
 
 import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
 import dev.hypha.graph.GraphCluster;
@@ -17,7 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Measures PageRank by two workers in two JVMs, this one and a child, over a Unix socket.
+/// Measures PageRank by two workers in two JVMs, this one and a child, over a Unix socket. An R-MAT graph is compared
+/// with one thread over arrays.
 ///
 /// Each job also loads its graph. So each graph runs with few iterations and with many, and the difference gives
 /// the time of an iteration. The first job of each graph does not count.
@@ -28,6 +31,7 @@ import java.util.Map;
 public final class GraphProcesses {
     private static final int FEW = 10;
     private static final int MANY = Integer.getInteger("hypha.bench.iterations", Size.of(2_000, 20));
+    private static final double DAMPING = 0.85;
     private static final int WORKERS = 2;
     private static final int ROUNDS = Size.of(2, 1);
 
@@ -41,9 +45,7 @@ public final class GraphProcesses {
     /// Runs the comparison, or the other JVM.
     ///
     /// @param args see above
-    /// @throws IOException if the other JVM cannot be started
-    /// @throws InterruptedException if interrupted
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void main(String[] args) throws Exception {
         if (args.length == 0) {
             throw new IllegalArgumentException("give a directory for sockets, and graphs such as rmat-18");
         }
@@ -83,7 +85,7 @@ public final class GraphProcesses {
         return "unix:" + directory.resolve(name + ".sock");
     }
 
-    private void measure(String graph, PrintStream out) throws InterruptedException {
+    private void measure(String graph, PrintStream out) throws Exception {
         run(graph, FEW);
         long few = Long.MAX_VALUE;
         long many = Long.MAX_VALUE;
@@ -106,6 +108,20 @@ public final class GraphProcesses {
                 edges * 1e3 / nanos,
                 few / 1e9,
                 FEW);
+        if (graph.startsWith("rmat-")) {
+            out.printf(Locale.ROOT, "%s: %.2f of the speed of one thread%n", graph, nanosOfOneThread(graph) / nanos);
+        }
+    }
+
+    private static double nanosOfOneThread(String graph) throws Exception {
+        try (TempFolder folder = TempFolder.create()) {
+            ArrayGraph arrays = ArrayGraph.read(EdgeFiles.of(graph, folder.path()));
+            double best = Double.MAX_VALUE;
+            for (int round = 0; round < ROUNDS; round++) {
+                best = Math.min(best, Figures.seconds(() -> ArrayAlgorithms.pageRank(arrays, MANY, DAMPING)));
+            }
+            return best * 1e9 / MANY;
+        }
     }
 
     private JobResult run(String graph, int iterations) throws InterruptedException {

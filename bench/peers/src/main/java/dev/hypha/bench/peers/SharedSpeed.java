@@ -10,6 +10,7 @@ import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.Ports;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import example.bench.TextsCalls;
@@ -72,7 +73,9 @@ public final class SharedSpeed {
                 .getFirst();
         List<Double> ours = new ArrayList<>();
         List<Double> theirs = new ArrayList<>();
-        try (TestCluster cluster = TestCluster.start(3, ClusterTransport.TCP, 1, (_, _) -> {})) {
+        // With the short times of tests, a node of this busy JVM would be declared dead.
+        try (TestCluster cluster = TestCluster.start(
+                3, ClusterTransport.TCP, 1, (_, node) -> node.membership(MembershipOptions.DEFAULT))) {
             for (int turn = 0; turn < ROUNDS; turn++) {
                 int round = turn;
                 List<String> texts = IntStream.range(0, 50_000)
