@@ -3,7 +3,6 @@ package dev.hypha.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -57,15 +56,13 @@ class JsonFieldsTest {
                     "name: ranks\nsource: {type: edges, path: %s}\nalgorithm: {name: wcc}\nsink: {type: files, path: %s}\n"
                             .formatted(folder.resolve("edges.txt"), folder.resolve("components")));
             Commands.run(now, place, "job", "submit", job.toString());
-            // The job's driver ends after the command, and both versions must see the same tasks.
-            Await.until(
-                    () -> !Commands.run(now, place, "task", "ls", "-o", "json").contains("graph.coordinate"));
             String task = walking(Commands.run(now, place, "task", "ls", "-o", "json"), "");
 
             for (List<String> command : List.of(
                     List.of("node", "ls"),
                     List.of("fn", "ls"),
-                    List.of("task", "ls"),
+                    // A graph worker calls its master at any moment, and both versions must see the same tasks.
+                    List.of("task", "ls", "--function", "shop.Orders.walk"),
                     List.of("task", "describe", task),
                     List.of("task", "explain", task),
                     List.of("task", "stack", task),
