@@ -1,5 +1,6 @@
 package dev.hypha.spi;
 
+import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -40,4 +41,27 @@ public interface ValueCodec {
     default ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
         return this;
     }
+
+    /// Whether a value can be written without long preparation, such as generating code. Event loops leave other
+    /// values to other threads.
+    ///
+    /// @param declared the immutable type of a parameter or a result
+    /// @return false if [#write] may have to prepare
+    default boolean isReadyToWrite(Type declared) {
+        return true;
+    }
+
+    /// Whether the next value can be read without such preparation.
+    ///
+    /// @param declared the type of a parameter or a result
+    /// @param in the reader, whose position stays the same
+    /// @return false if [#read] may have to prepare
+    default boolean isReadyToRead(Type declared, WireReader in) {
+        return true;
+    }
+
+    /// Does that preparation for a type now, for writing and for reading.
+    ///
+    /// @param declared the type of a parameter or a result
+    default void prepare(Type declared) {}
 }

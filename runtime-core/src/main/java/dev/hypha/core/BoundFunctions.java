@@ -6,6 +6,7 @@ import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.Libraries;
 import dev.hypha.spi.internal.NodeLog;
@@ -15,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,9 +160,8 @@ final class BoundFunctions {
         private final @Nullable Object receiver;
         private final long slowNanos;
         private volatile boolean inline;
-        private volatile boolean argumentsRead;
+        private volatile @Nullable Future<?> preparation;
         private final SlowRuns slowRuns = new SlowRuns();
-        private volatile boolean resultRead;
 
         private Entry(
                 FunctionDescriptor<?, ?> descriptor,
@@ -247,29 +248,19 @@ final class BoundFunctions {
                     false);
         }
 
-        /// Whether the arguments may be decoded on the event loop. This is not allowed the first time,
-        /// because the codec may have to generate code for their types.
-        boolean readsArgumentsInline() {
-            if (argumentsRead || inline) {
-                return descriptor.traits().argumentsPlain();
-            }
-            argumentsRead = true;
-            return false;
-        }
-
-        /// Whether the result may be decoded on the event loop. This is not allowed the first time, for the
-        /// same reason.
-        boolean readsResultInline() {
-            if (resultRead) {
-                return descriptor.traits().resultPlain();
-            }
-            resultRead = true;
-            return false;
-        }
-
         /// Whether the function may run on the event loop.
         boolean runsInline() {
             return inline;
+        }
+
+        /// Whether the codec has the code for all its values. The first call of this method starts generating it.
+        boolean isPrepared(ValueCodec codec) {
+            @Nullable Future<?> begun = preparation;
+            if (begun == null) { // two event loops may both begin, which does no harm
+                begun = InlineValues.prepare(descriptor, codec);
+                preparation = begun;
+            }
+            return begun.isDone();
         }
 
         /// Protects the event loop: if a function is slow several times, it runs on virtual threads from

@@ -25,6 +25,7 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
+import dev.hypha.transport.IncomingFrame.RetainedBody;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -70,8 +71,6 @@ final class CalleeSession implements FrameHandler {
     /// Flag of GOAWAY: the time of the drain is over, and the callee cancels the calls that are left.
     static final int GOAWAY_CUTS_OFF = 1 << 1;
 
-    /// Larger arguments are decoded on the call's own thread.
-    private static final int INLINE_BYTES_MAX = 16 * 1024;
     private static final int EARLY_CANCELS_MAX = 64 * 1024;
     /// Limits [#waited]. A caller with more different requirements forgets most of them, and tries such calls
     /// again, so it does not need a report for each.
@@ -191,7 +190,7 @@ final class CalleeSession implements FrameHandler {
 
     private void onSpawn(IncomingFrame frame) {
         long id = frame.id();
-        if (frame.size() > INLINE_BYTES_MAX
+        if (frame.size() > InlineValues.BYTES_MAX
                 && !arriving.containsKey(id)
                 && !acceptsLarge(frame.type(), id, frame.size())) {
             onSkipped(id, frame.size()); // large, though it came in one piece
@@ -228,10 +227,11 @@ final class CalleeSession implements FrameHandler {
             refuse(frame, why, false);
             return false;
         }
-        boolean readNow = frame.size() <= INLINE_BYTES_MAX && function.readsArgumentsInline();
+        boolean isSmall = frame.size() <= InlineValues.BYTES_MAX;
         Object arguments;
         try {
-            arguments = readNow ? function.descriptor().readArguments(unit.reader(frame.body())) : frame.retain();
+            @Nullable Object read = isSmall ? tryRead(unit.reader(frame.body()), unit, function) : null;
+            arguments = read == null ? frame.retain() : read;
         } catch (RuntimeException | Error e) {
             window.forget(sequence);
             Failure why = OutcomeFrame.unreadable(function.descriptor(), e);
@@ -248,11 +248,24 @@ final class CalleeSession implements FrameHandler {
                 options,
                 arguments,
                 Math.toIntExact(frame.size()));
-        start(execution, function, readNow, options);
+        start(execution, function, options, isSmall, !(arguments instanceof RetainedBody));
         return true;
     }
 
-    private void start(RemoteExecution execution, BoundFunctions.Entry function, boolean isRead, SpawnOptions options) {
+    /// @return the arguments, or null if the call's own thread must decode them
+    private static @Nullable Object tryRead(WireReader in, Unit unit, BoundFunctions.Entry function) {
+        if (!function.runsInline()) {
+            return InlineValues.tryReadArguments(function.descriptor(), unit.values(), in);
+        }
+        return function.isPrepared(unit.values()) ? function.descriptor().readArguments(in) : null;
+    }
+
+    private void start(
+            RemoteExecution execution,
+            BoundFunctions.Entry function,
+            SpawnOptions options,
+            boolean isSmall,
+            boolean isRead) {
         long id = execution.callId();
         if (!function.needsSlot()) {
             execution.setBits(Lifecycle.UNGATED);
@@ -269,11 +282,15 @@ final class CalleeSession implements FrameHandler {
             return;
         }
         execution.startDeadline();
-        if (isRead
+        boolean mayRunInline = isSmall
                 && function.runsInline()
                 && !node.executions().held().isHolding()
-                && node.evictions().allow(options.demands())) {
+                && node.evictions().allow(options.demands());
+        if (mayRunInline && isRead) {
             runInline(execution, function);
+        } else if (mayRunInline) {
+            execution.setBits(Lifecycle.UNGATED); // it would need no slot on the event loop either
+            admit(execution);
         } else if (function.isOperation()) {
             node.executions().admitOperation(execution);
         } else {

@@ -16,6 +16,7 @@ import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
@@ -38,13 +39,10 @@ import org.slf4j.Logger;
 final class CallerLink implements ChannelLink, FrameHandler {
     private static final Logger LOG = NodeLog.of(CallerLink.class);
 
-    /// Larger results are decoded on a separate thread, so that they do not delay others.
-    private static final int INLINE_BYTES_MAX = 16 * 1024;
-
     private final NodeParts node;
     private final Connection connection;
 
-    /// Reads the small results whose types have code of the application.
+    /// Reads the small results that the event loop may not.
     private final SharedThreads results = new SharedThreads();
 
     private final Owner owner;
@@ -323,13 +321,13 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 }
                 calls.remove(frame.id(), call);
                 call.attemptFailed(failure, this);
-            } else if (size <= INLINE_BYTES_MAX && readsInline(call)) {
+            } else if (size <= InlineValues.BYTES_MAX && readsInline(call, frame.body())) {
                 calls.remove(frame.id(), call);
                 succeed(call, frame.body());
             } else {
                 calls.remove(frame.id(), call);
                 RetainedBody body = frame.retain();
-                if (size <= INLINE_BYTES_MAX) {
+                if (size <= InlineValues.BYTES_MAX) {
                     results.add(() -> succeed(call, body));
                 } else {
                     Thread.startVirtualThread(() -> succeed(call, body));
@@ -357,10 +355,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
         connection.consumed(size);
     }
 
-    private boolean readsInline(SpawnedCall<?> call) {
-        BoundFunctions.@Nullable Entry function =
-                call.origin().functions().get(call.call().function().id());
-        return function != null && function.readsResultInline();
+    private static boolean readsInline(SpawnedCall<?> call, WireReader body) {
+        Unit origin = call.origin();
+        return InlineValues.readsResult(
+                call.call().function(), call.call().unit().isEmpty() ? origin.values() : origin.results(), body);
     }
 
     @Override
@@ -374,7 +372,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         }
     }
 
-    private <R> void succeed(SpawnedCall<R> call, dev.hypha.spi.WireReader body) {
+    private <R> void succeed(SpawnedCall<R> call, WireReader body) {
         FunctionDescriptor<?, R> function = call.call().function();
         R result;
         try {

@@ -3,7 +3,6 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.OutgoingBody;
 import java.util.Optional;
@@ -170,8 +169,11 @@ final class Dispatcher {
             call.fail(new Failure.Denied(node.id(), "HYP-AUTH-006 " + tooMany));
             return;
         }
-        FunctionTraits traits = call.call().function().traits();
-        if (!(traits.argumentsPlain() && traits.argumentsImmutable()) && !encodeArguments(call, link)) {
+        ValueCodec codec = call.origin().valuesFor(call.agreedWith(link));
+        // What an earlier attempt has encoded is sent again, so it must suit this node.
+        boolean encodesLate =
+                call.encoded == null && InlineValues.writesArguments(call.call().function(), codec);
+        if (!encodesLate && !encodeArguments(call, link)) {
             return;
         }
         if (call.isDone()) {
@@ -182,7 +184,7 @@ final class Dispatcher {
         link.connection().send(call);
     }
 
-    /// Encodes the arguments immediately, because the program may change them before the frame is written.
+    /// Encodes the arguments immediately, because they may change before the frame is written, or take long.
     ///
     /// @return false if they cannot be encoded, and the call has therefore failed
     private static boolean encodeArguments(SpawnedCall<?> call, CallerLink link) {

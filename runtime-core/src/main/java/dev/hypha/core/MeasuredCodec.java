@@ -4,6 +4,7 @@ import dev.hypha.spi.NodeReadings.CodecReadings;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -78,6 +79,21 @@ final class MeasuredCodec implements ValueCodec {
         @Nullable Object value = codec.read(in);
         reading.passed(in.buffer().position() - before, start);
         return value;
+    }
+
+    @Override
+    public boolean isReadyToWrite(Type declared) {
+        return codec.isReadyToWrite(declared);
+    }
+
+    @Override
+    public boolean isReadyToRead(Type declared, WireReader in) {
+        return codec.isReadyToRead(declared, in);
+    }
+
+    @Override
+    public void prepare(Type declared) {
+        codec.prepare(declared);
     }
 
     @Override

@@ -17,7 +17,6 @@ import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
-import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
@@ -143,8 +142,8 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     @Nullable
     Failure succeeded(@Nullable Object value) {
-        FunctionTraits traits = function.traits();
-        if (traits.resultPlain() && traits.resultImmutable() && (isSurelyEncodable(value) || !isWatched())) {
+        if (InlineValues.writesResult(function, unit.valuesFor(session.agreed()))
+                && (isSurelyEncodable(value) || !isWatched())) {
             result = value;
         } else {
             OutgoingBody encoded = session.connection().newBody();

@@ -109,16 +109,24 @@ final class Unit implements InstalledUnit {
         return isClassPath() ? in : new WireReader(values, in.buffer());
     }
 
-    /// For the result that a version of any unit returns to this code.
+    /// The codec for the result that a version of any unit returns to this code.
+    ValueCodec results() {
+        return results;
+    }
+
     WireReader resultReader(ByteBuffer bytes) {
         return new WireReader(results, bytes);
     }
 
-    /// @param agreed with the reader, for the types of the class path
+    /// The codec for values that go to a peer.
+    ValueCodec valuesFor(@Nullable ValueCodec agreed) {
+        return isClassPath() && agreed != null ? agreed : values;
+    }
+
     WireWriter writer(WireWriter out, @Nullable ValueCodec agreed) {
         return isClassPath() && agreed == null
                 ? out
-                : new WireWriter(isClassPath() && agreed != null ? agreed : values, out.buffer()) {
+                : new WireWriter(valuesFor(agreed), out.buffer()) {
                     @Override
                     protected void grow(int needed) {
                         out.ensure(needed);

@@ -5,6 +5,7 @@ import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.CodecLimits;
 import dev.hypha.codec.ForyCodec;
 import dev.hypha.security.Authorizer;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.transport.Transport;
 import java.util.List;
 import java.util.Map;
@@ -40,14 +41,17 @@ final class TestNodes {
         return node(name, transport, authorizer, options, resources, VALUES);
     }
 
+    /// A codec that has seen no value.
+    static ForyCodec newCodec() {
+        return new ForyCodec(CATALOGUES);
+    }
+
     static Node node(String name, Transport transport, CodecLimits limits) {
-        return node(
-                name,
-                transport,
-                Authorizer.ALLOW_ALL,
-                NodeOptions.DEFAULT,
-                Map.of(),
-                new ForyCodec(CATALOGUES, limits));
+        return node(name, transport, NodeOptions.DEFAULT, new ForyCodec(CATALOGUES, limits));
+    }
+
+    static Node node(String name, Transport transport, NodeOptions options, ValueCodec values) {
+        return node(name, transport, Authorizer.ALLOW_ALL, options, Map.of(), values);
     }
 
     private static Node node(
@@ -56,7 +60,7 @@ final class TestNodes {
             Authorizer authorizer,
             NodeOptions options,
             Map<String, Long> resources,
-            ForyCodec values) {
+            ValueCodec values) {
         return Node.start(new NodeSpec(
                 new NodeSpec.NodeIdentity(
                         "test", new NodeId(name), !name.equals(CLIENT), Map.of(), List.of(), resources),

@@ -3,6 +3,7 @@ package dev.hypha.codec;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,21 @@ record AgreedCodec(ForyCodec codec, Map<Class<?>, FixedRecord> alone, Map<Class<
     @Override
     public @Nullable Object read(WireReader in) {
         return codec.read(in);
+    }
+
+    @Override
+    public boolean isReadyToWrite(Type declared) {
+        return (declared instanceof Class<?> type && alone.containsKey(type)) || codec.isReadyToWrite(declared);
+    }
+
+    @Override
+    public boolean isReadyToRead(Type declared, WireReader in) {
+        return codec.isReadyToRead(declared, in);
+    }
+
+    @Override
+    public void prepare(Type declared) {
+        codec.prepare(declared);
     }
 
     @Override

@@ -16,15 +16,17 @@ final class Decoder extends Engine {
     private final WireErrors refusals;
     private final Fory fory;
     private final ForeignVersions versions;
+    private final PreparedTypes prepared;
     private final MemoryBuffer input = MemoryBuffer.fromByteArray(NOTHING);
     private @Nullable StoredRead stored;
 
-    Decoder(ForyFactory factory, CodecLimits limits, Nesting[] nestings) {
+    Decoder(ForyFactory factory, CodecLimits limits, Nesting[] nestings, PreparedTypes prepared) {
         super(nestings);
         this.limits = limits;
         this.refusals = new WireErrors(limits);
         this.fory = factory.reader(this);
-        this.versions = new ForeignVersions(fory.getTypeResolver());
+        this.versions = new ForeignVersions(fory.getTypeResolver(), prepared::add);
+        this.prepared = prepared;
     }
 
     /// Generates the code for reading a type. Instances that are created later share it.
@@ -88,6 +90,9 @@ final class Decoder extends Engine {
             }
             Object value = context.readRootRef();
             versions.check(context);
+            if (value != null) {
+                prepared.addClassOf(value);
+            }
             if (stored != null) {
                 ForeignVersions.reportFields(context, stored.fields());
             }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.fory.collection.ObjectArray;
 import org.apache.fory.context.ReadContext;
@@ -30,11 +31,14 @@ final class ForeignVersions {
     private static final int DEFINITION_BYTES_MAX = 4096;
 
     private final TypeResolver types;
+    private final Consumer<Class<?>> accepted;
     private final Set<TypeInfo> sound = Collections.newSetFromMap(new IdentityHashMap<>());
     private @Nullable TypeInfo last;
 
-    ForeignVersions(TypeResolver types) {
+    /// @param accepted receives the class of each version that has passed the check
+    ForeignVersions(TypeResolver types, Consumer<Class<?>> accepted) {
         this.types = types;
+        this.accepted = accepted;
     }
 
     /// Checks the types that were sent with a value, each only once.
@@ -47,6 +51,7 @@ final class ForeignVersions {
             TypeInfo type = read.get(i);
             if (type != last && sound.add(type)) {
                 check(type);
+                accepted.accept(type.getType());
             }
             last = type;
         }

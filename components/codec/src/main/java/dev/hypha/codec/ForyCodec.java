@@ -6,6 +6,7 @@ import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ public final class ForyCodec implements ValueCodec {
     private final EnginePool<Decoder> decoders;
     private final Shapes shapes;
     private final Gauge gauge;
+    private final PreparedTypes written = new PreparedTypes();
+    private final PreparedTypes read = new PreparedTypes();
     private volatile @Nullable FixedForms fixedForms;
 
     /// Creates a codec with the default limits.
@@ -70,7 +73,7 @@ public final class ForyCodec implements ValueCodec {
         }
         int concurrency = Runtime.getRuntime().availableProcessors() * 2;
         encoders = new EnginePool<>(concurrency, () -> new Encoder(factory, limits, nestings));
-        decoders = new EnginePool<>(concurrency, () -> new Decoder(factory, limits, nestings));
+        decoders = new EnginePool<>(concurrency, () -> new Decoder(factory, limits, nestings, read));
     }
 
     /// Creates a codec for a process that handles only a few values, such as a command. It generates no code, and
@@ -80,7 +83,7 @@ public final class ForyCodec implements ValueCodec {
     /// @return a codec that is faster for the first value of a class, and slower for all further ones
     public static ForyCodec forFewValues(CatalogueSet catalogues) {
         ForyCodec codec = new ForyCodec(catalogues, CodecLimits.DEFAULTS, false, List.of());
-        Thread.ofPlatform().daemon().name("hypha-codec-start").start(() -> codec.decoders.give(codec.decoders.take()));
+        Thread.ofPlatform().daemon().name("hypha-codec-start").start(() -> codec.decoders.give(codec.decoders.take(0)));
         return codec;
     }
 
@@ -150,10 +153,29 @@ public final class ForyCodec implements ValueCodec {
     /// 30 ms for each record, and a third of a second for the first one. Run it on a separate thread at start-up;
     /// the codec can be used at the same time.
     public void warmUp() {
-        Encoder encoder = encoders.take();
-        Decoder decoder = decoders.take();
+        generateCode(types.applicationTypes());
+    }
+
+    @Override
+    public void prepare(Type declared) {
+        generateCode(types.applicationTypes().stream()
+                .filter(type -> TypeAnalysis.names(declared, type))
+                .toList());
+    }
+
+    private void generateCode(List<Class<?>> classes) {
+        Encoder encoder = encoders.take(0);
+        Decoder decoder = decoders.take(0);
         try {
-            types.applicationTypes().forEach(type -> decoder.learn(encoder.header(type)));
+            for (Class<?> type : classes) {
+                decoder.learn(encoder.header(type));
+                written.add(type);
+                read.add(type);
+            }
+        } catch (RuntimeException | Error e) {
+            encoder.spoil();
+            decoder.spoil();
+            throw e;
         } finally {
             encoders.give(encoder);
             decoders.give(decoder);
@@ -167,12 +189,35 @@ public final class ForyCodec implements ValueCodec {
 
     @Override
     public @Nullable Object read(WireReader in) {
-        return FixedForms.begins(in) ? fixed().read(in) : read(in, 0, null);
+        if (FixedForms.begins(in)) {
+            return fixed().read(in);
+        } else if (beginsWithNull(in)) { // which is no reason to start Fory
+            var _ = in.readShort();
+            return null;
+        }
+        return read(in, 0, null);
+    }
+
+    private static boolean beginsWithNull(WireReader in) {
+        ByteBuffer bytes = in.buffer();
+        return bytes.remaining() >= Short.BYTES
+                && bytes.get(bytes.position()) == NULL_HEADER
+                && bytes.get(bytes.position() + 1) == NULL_FLAG;
     }
 
     @Override
     public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
         return new StoreCodec(this, fields);
+    }
+
+    @Override
+    public boolean isReadyToWrite(Type declared) {
+        return written.cover(declared);
+    }
+
+    @Override
+    public boolean isReadyToRead(Type declared, WireReader in) {
+        return FixedForms.begins(in) || beginsWithNull(in) || read.cover(declared);
     }
 
     @Override
@@ -215,7 +260,7 @@ public final class ForyCodec implements ValueCodec {
         }
         long bulk = gauge.measure(value);
         try {
-            write(value, bulk, out, level, encoders.take());
+            write(value, bulk, out, level, encoders.take(level));
         } catch (WireException e) {
             if (!WireErrors.isUnknownType(e) || !new Survey(types, standIns, limits).explains(value)) {
                 throw e;
@@ -227,6 +272,7 @@ public final class ForyCodec implements ValueCodec {
     private void write(Object value, long bulk, WireWriter out, int level, Encoder encoder) {
         try {
             encoder.write(value, bulk, out, level);
+            written.addClassOf(value);
         } finally {
             encoders.give(encoder);
         }
@@ -234,7 +280,7 @@ public final class ForyCodec implements ValueCodec {
 
     @Nullable
     Object read(WireReader in, int level, @Nullable StoredRead stored) {
-        Decoder decoder = decoders.take();
+        Decoder decoder = decoders.take(level);
         try {
             return decoder.read(in, level, stored);
         } finally {

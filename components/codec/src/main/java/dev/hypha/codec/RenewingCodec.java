@@ -4,6 +4,7 @@ import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -47,6 +48,21 @@ final class RenewingCodec implements ValueCodec {
     @Override
     public ValueCodec forStore(BiConsumer<Class<?>, Set<String>> fields) {
         return current.forStore(fields);
+    }
+
+    @Override
+    public boolean isReadyToWrite(Type declared) {
+        return current.isReadyToWrite(declared);
+    }
+
+    @Override
+    public boolean isReadyToRead(Type declared, WireReader in) {
+        return current.isReadyToRead(declared, in);
+    }
+
+    @Override
+    public void prepare(Type declared) {
+        current.prepare(declared);
     }
 
     @Override

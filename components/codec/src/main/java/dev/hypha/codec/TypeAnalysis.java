@@ -111,6 +111,21 @@ final class TypeAnalysis {
         return deepest;
     }
 
+    /// Whether a declared type, one of its arguments or its element is a class or a supertype of it, other than
+    /// `Object`.
+    static boolean names(Type declared, Class<?> type) {
+        return switch (declared) {
+            case Class<?> array when array.isArray() -> names(array.componentType(), type);
+            case Class<?> plain -> plain != Object.class && plain.isAssignableFrom(type);
+            case GenericArrayType array -> names(array.getGenericComponentType(), type);
+            case WildcardType wildcard -> names(wildcard.getUpperBounds()[0], type);
+            case ParameterizedType generic ->
+                names(generic.getRawType(), type)
+                        || Arrays.stream(generic.getActualTypeArguments()).anyMatch(each -> names(each, type));
+            default -> false;
+        };
+    }
+
     private static int deeper(int depth) {
         return depth == Shape.UNBOUNDED ? depth : depth + 1;
     }

@@ -149,13 +149,6 @@ class BufferTest {
         assertNotSame(data, CODEC.copy(data));
     }
 
-    @Test
-    void warmingUpMakesTheFirstValueCheap() {
-        ForyCodec codec = new ForyCodec(CatalogueSet.of(Sample.catalogue()));
-        codec.warmUp();
-        assertEquals(new Line("a", 1), Wire.roundTrip(codec, new Line("a", 1)));
-    }
-
     private static Object assertSameValue(Object expected, Object actual) {
         assertEquals(expected, actual);
         return actual;
