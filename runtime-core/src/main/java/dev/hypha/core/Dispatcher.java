@@ -41,15 +41,16 @@ final class Dispatcher {
             return; // it is no longer pending
         }
         if (call.isCancelRequested()) {
-            call.fail(new Failure.Cancelled(false, false));
+            call.failCancelled();
             return;
         }
+        int wait = call.known().timesPending;
         long seen = call.known().needsSuccessor ? node.peers().destinations().viewNumber() : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 @Nullable Failure refusal = runHere(call);
                 if (refusal == null) {
-                    leavePending(call);
+                    placed(call, wait);
                 } else {
                     SpawnExtras more = call.extras();
                     more.refusedBy(node.id());
@@ -60,7 +61,7 @@ final class Dispatcher {
             }
             case Choice.There(var link) -> {
                 sendOver(link, call);
-                leavePending(call);
+                placed(call, wait);
             }
             case Choice.Apart _ -> {
                 if (enterPending(call)) {
@@ -335,8 +336,11 @@ final class Dispatcher {
     private boolean enterPending(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
         more.pendingSinceMillis = node.clock().millis();
-        more.pending = true;
-        pending.add(call);
+        synchronized (more) {
+            more.timesPending++;
+            more.pending = true;
+            pending.add(call);
+        }
         if (node.departure().isClosed()) {
             call.nodeClosed();
         }
@@ -347,12 +351,28 @@ final class Dispatcher {
         return true;
     }
 
-    /// Removes a call that is placed or has ended from the pending ones.
+    /// Removes a placed call from the pending ones, unless it waits again: its attempt may have failed already.
+    ///
+    /// @param wait its [SpawnExtras#timesPending] before it was placed
+    private void placed(SpawnedCall<?> call, int wait) {
+        SpawnExtras more = call.known();
+        if (more.pending) {
+            synchronized (more) {
+                if (more.timesPending == wait) {
+                    leavePending(call);
+                }
+            }
+        }
+    }
+
+    /// Removes a call from the pending ones.
     void leavePending(SpawnedCall<?> call) {
         SpawnExtras more = call.known();
         if (more.pending) {
-            more.pending = false;
-            pending.remove(call);
+            synchronized (more) {
+                more.pending = false;
+                pending.remove(call);
+            }
         }
     }
 

@@ -23,7 +23,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     /// Does what follows.
     void follow() {
         if (call.isCancelRequested() && !failure.mayHaveRun()) {
-            call.fail(new Failure.Cancelled(false, false));
+            call.failCancelled();
             return;
         }
         if (call.known().onlyNode != null && !failure.mayHaveRun()) {

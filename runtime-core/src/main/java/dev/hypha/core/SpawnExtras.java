@@ -62,6 +62,9 @@ final class SpawnExtras {
 
     volatile boolean pending;
     volatile int pendingSinceMillis;
+
+    /// How often the call has become pending. Like [#pending], it changes under the lock of this object.
+    volatile int timesPending;
     volatile SpreadCounts.@Nullable Ticket ticket;
 
     // ---- earlier attempts

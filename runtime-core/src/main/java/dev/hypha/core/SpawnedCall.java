@@ -140,7 +140,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
             return;
         }
         if (parent != null && parent.isRequested()) {
-            fail(new Failure.Cancelled(false, false));
+            failCancelled();
             return;
         }
         if (limit.isOver()) {
@@ -219,7 +219,12 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
 
     /// Ends a call without a running attempt, because the node has closed.
     void nodeClosed() {
-        fail(new Failure.NotStarted("node " + node.id() + " has closed"));
+        failUnplaced(new Failure.NotStarted("node " + node.id() + " has closed"));
+    }
+
+    /// Ends a cancelled call whose current attempt has not started. An earlier one may have.
+    void failCancelled() {
+        fail(new Failure.Cancelled(known().lastRun != null, false));
     }
 
     /// Fails the call because no node accepts the current attempt. If an earlier attempt may have run, the call
@@ -243,7 +248,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         }
         if (cancelRequested) {
             link.notSent();
-            fail(new Failure.Cancelled(false, false));
+            failCancelled();
             return;
         }
         if (link.isClosed() || link.isParted()) {
@@ -383,7 +388,7 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         cancelRequested = true;
         @Nullable Object at = target();
         if (at == null) {
-            fail(new Failure.Cancelled(false, false));
+            failCancelled();
         } else if (at instanceof LocalExecution here) {
             return here;
         } else {

@@ -31,6 +31,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /// Connections within a test. Each side has one thread, which encodes a frame when its turn comes, control frames
 /// first. The transport counts data that is kept and not given back. Its connections can be held, and broken at
@@ -57,6 +58,9 @@ public final class FakeTransport implements Transport {
         volatile int messageBytesMax = Integer.MAX_VALUE;
         /// The optional features that both sides of all connections support.
         volatile long features;
+
+        /// Runs on the sending thread, when a frame is already on its way.
+        volatile Consumer<OutgoingFrame> afterSend = _ -> {};
 
         final List<Side> dialled = new CopyOnWriteArrayList<>();
 
@@ -187,6 +191,7 @@ public final class FakeTransport implements Transport {
                 (frame.control() ? control : data).add(frame);
             }
             turn();
+            network.afterSend.accept(frame);
         }
 
         private void turn() {

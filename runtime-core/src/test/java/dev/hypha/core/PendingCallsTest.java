@@ -1,0 +1,75 @@
+package dev.hypha.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
+import dev.hypha.Outcome;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
+import dev.hypha.testkit.internal.Await;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// The outcomes of calls that end between two attempts.
+class PendingCallsTest extends ChannelProtocolFixture {
+    private static final NodeId PEER = new NodeId("peer");
+
+    private JoinHandle<String> spawnWithALongPause() {
+        return node.spawn(TestFunctionsCalls.goOn("mine")
+                .on(Placement.onNode(PEER))
+                .retrying(new RetryPolicy(2, Duration.ofDays(1), Duration.ofDays(1))));
+    }
+
+    private void loseAttempt(SpawnedCall<?> call) {
+        Await.until(() -> !peer.frames.isEmpty());
+        network.cut();
+        Await.until(() -> call.known().pending);
+    }
+
+    @Test
+    void aCallEndsWhoseAttemptFailedBeforeSpawnReturned() throws InterruptedException {
+        peer.accept();
+        network.afterSend = frame -> {
+            if (frame instanceof SpawnedCall<?> call) {
+                loseAttempt(call);
+            }
+        };
+        JoinHandle<String> handle = spawnWithALongPause();
+
+        node.kill();
+
+        assertTrue(handle.outcome(ChannelFixture.WAIT).isPresent());
+    }
+
+    @Test
+    void aCallThatMayHaveRunEndsWithTheFailureOfThatAttempt() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = spawnWithALongPause();
+        loseAttempt((SpawnedCall<?>) handle);
+
+        node.kill();
+
+        Outcome<String> outcome = handle.outcome(ChannelFixture.WAIT).orElseThrow();
+        assertEquals(
+                new Failure.Lost(PEER),
+                assertInstanceOf(Outcome.Failed.class, outcome).failure());
+    }
+
+    @Test
+    void aCancelledCallHasStartedIfAnEarlierAttemptMayHave() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = spawnWithALongPause();
+        loseAttempt((SpawnedCall<?>) handle);
+
+        handle.cancel();
+
+        Outcome<String> outcome = handle.outcome(ChannelFixture.WAIT).orElseThrow();
+        assertEquals(
+                new Failure.Cancelled(true, false),
+                assertInstanceOf(Outcome.Failed.class, outcome).failure());
+    }
+}
