@@ -36,7 +36,7 @@ final class TaskHistory {
     private final FairRing<Kept> longOnes = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> notable = new FairRing<>(RING_SIZE);
     private final FairRing<Kept> others = new FairRing<>(RING_SIZE);
-    private final Map<String, Totals> totals = new HashMap<>();
+    private final Map<String, Totals> totals = new ConcurrentHashMap<>();
     private final Map<String, OnlyCounted> onlyCounted = new ConcurrentHashMap<>();
     private long recorded;
 
@@ -94,8 +94,7 @@ final class TaskHistory {
         boolean isNotable = runMillis >= NOTABLE_MILLIS || TaskLog.of(execution) != null;
         if (failure == null && !isNotable && shortTasksLeft <= 0) {
             countOnly(execution.function().name(), runMillis);
-        } else if (!isRefusal(failure)
-                && !FunctionInfo.isInternal(execution.function().name())) {
+        } else if (!isRefusal(failure) && isOfApplication(execution.function().name())) {
             Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
                     .flatMap(family -> family.fanOut(execution.attempt(), true));
             OptionalInt ranUntil = execution.isStarted()
@@ -106,6 +105,11 @@ final class TaskHistory {
                     isNotable,
                     runMillis);
         }
+    }
+
+    /// Only such functions have totals, which spares their later calls the matching of a pattern.
+    private boolean isOfApplication(String function) {
+        return totals.containsKey(function) || !FunctionInfo.isInternal(function);
     }
 
     private void countOnly(String function, long runMillis) {

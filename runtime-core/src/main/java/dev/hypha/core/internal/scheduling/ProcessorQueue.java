@@ -66,7 +66,7 @@ public final class ProcessorQueue<C> {
     }
 
     public void enqueue(Ticket<C> ticket, long now) {
-        if (!ticket.isInLine) {
+        if (ticket.line == null) {
             lines.add(ticket);
         }
         consents.arrived(ticket, now);

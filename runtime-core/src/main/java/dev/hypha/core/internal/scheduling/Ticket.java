@@ -1,5 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
+import org.jspecify.annotations.Nullable;
+
 /// One call in a [ProcessorQueue]: its place while it waits, and its use of processors when it runs.
 ///
 /// @param <C> the type that represents calls
@@ -35,7 +37,7 @@ public final class Ticket<C> {
     final Terms terms;
 
     State state = State.WAITING;
-    boolean isInLine;
+    WaitingLines.@Nullable Line<C> line;
     long arrival;
     long granted;
     Consent consent = Consent.GIVEN;

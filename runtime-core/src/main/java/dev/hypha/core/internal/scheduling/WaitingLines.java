@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// @param <C> the type that represents calls
 final class WaitingLines<C> {
     private static final Comparator<Ticket<?>> AS_SPAWNED =
-            Comparator.comparingLong((Ticket<?> each) -> each.terms.sequence()).thenComparingLong(each -> each.arrival);
+            (one, other) -> one.terms.sequence() != other.terms.sequence()
+                    ? Long.compare(one.terms.sequence(), other.terms.sequence())
+                    : Long.compare(one.arrival, other.arrival);
 
     private record Key(Object caller, int priority, FunctionProfile function) {
         static Key of(Ticket<?> ticket) {
@@ -35,8 +37,18 @@ final class WaitingLines<C> {
         }
     }
 
-    private record Line<C>(Caller caller, NavigableSet<Ticket<C>> tickets) {
-        boolean isBefore(Line<C> other) {
+    /// A ticket knows its line while it waits, so it starts or leaves without a search or an allocation.
+    static final class Line<C> {
+        private final Key key;
+        private final Caller caller;
+        private final NavigableSet<Ticket<C>> tickets = new TreeSet<>(AS_SPAWNED);
+
+        private Line(Key key, Caller caller) {
+            this.key = key;
+            this.caller = caller;
+        }
+
+        private boolean isBefore(Line<C> other) {
             Ticket<C> own = tickets.first();
             Ticket<C> others = other.tickets.first();
             if (own.terms.priority() != others.terms.priority()) {
@@ -58,36 +70,35 @@ final class WaitingLines<C> {
         Key key = Key.of(ticket);
         @Nullable Line<C> line = lines.get(key);
         if (line == null) {
-            line = new Line<>(callers.computeIfAbsent(key.caller, _ -> new Caller(steps)), new TreeSet<>(AS_SPAWNED));
+            line = new Line<>(key, callers.computeIfAbsent(key.caller, _ -> new Caller(steps)));
             line.tickets.add(ticket); // first, so that a full heap leaves no empty line
             lines.put(key, line);
             line.caller.lines++;
         } else {
             line.tickets.add(ticket);
         }
-        ticket.isInLine = true;
+        ticket.line = line;
         ticket.function.waiting++;
         size++;
     }
 
     /// @param hadTurn whether the other callers come first from now on
     void remove(Ticket<C> ticket, boolean hadTurn) {
-        if (!ticket.isInLine) {
+        @Nullable Line<C> line = ticket.line;
+        if (line == null) {
             return;
         }
-        Key key = Key.of(ticket);
-        Line<C> line = Objects.requireNonNull(lines.get(key));
         line.tickets.remove(ticket);
-        ticket.isInLine = false;
+        ticket.line = null;
         ticket.function.waiting--;
         size--;
         if (hadTurn) {
             line.caller.turn = ++steps;
         }
         if (line.tickets.isEmpty()) {
-            lines.remove(key);
+            lines.remove(line.key);
             if (--line.caller.lines == 0) {
-                callers.remove(key.caller);
+                callers.remove(line.key.caller);
             }
         }
     }
@@ -106,7 +117,7 @@ final class WaitingLines<C> {
 
     /// The line of a waiting call, which must not be changed.
     NavigableSet<Ticket<C>> lineOf(Ticket<C> ticket) {
-        return Objects.requireNonNull(lines.get(Key.of(ticket))).tickets;
+        return Objects.requireNonNull(ticket.line).tickets;
     }
 
     List<NavigableSet<Ticket<C>>> all() {
