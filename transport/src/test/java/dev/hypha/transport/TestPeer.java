@@ -49,6 +49,7 @@ final class TestPeer implements FrameHandler.Factory {
     final AtomicInteger closings = new AtomicInteger();
     final CompletableFuture<Connection> connection = new CompletableFuture<>();
     final CompletableFuture<CloseReason> closed = new CompletableFuture<>();
+    final CompletableFuture<Void> renewalDue = new CompletableFuture<>();
     volatile boolean consuming = true;
     volatile boolean remembering = true;
     volatile BiConsumer<Connection, IncomingFrame> reaction = (_, _) -> {};
@@ -97,6 +98,11 @@ final class TestPeer implements FrameHandler.Factory {
             @Override
             public void onReadComplete() {
                 readsCompleted.incrementAndGet();
+            }
+
+            @Override
+            public void onRenewalDue() {
+                renewalDue.complete(null);
             }
 
             @Override

@@ -44,7 +44,7 @@ abstract class TransportFixture {
         return open(options, security(server));
     }
 
-    private Transport open(TransportOptions.Builder options, SecurityProvider security) {
+    Transport open(TransportOptions.Builder options, SecurityProvider security) {
         Transport transport = Transports.open(options.build(), security);
         opened.add(transport);
         return transport;

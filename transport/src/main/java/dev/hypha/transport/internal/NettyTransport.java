@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ public final class NettyTransport implements Transport {
     private final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Set<FrameConnection> connections = ConcurrentHashMap.newKeySet();
     private final TrafficTotals totals = new TrafficTotals();
+    private final AtomicInteger keyChanges = new AtomicInteger();
 
     /// Creates a transport and its threads.
     ///
@@ -253,6 +255,7 @@ public final class NettyTransport implements Transport {
     }
 
     private FrameConnection install(Channel channel, Endpoint endpoint, Setup setup) {
+        int keyChangesBefore = keyChanges.get();
         @Nullable
         SslHandler tls = security.encryption()
                 .map(encryption -> encrypted(encryption, endpoint, setup))
@@ -263,6 +266,10 @@ public final class NettyTransport implements Transport {
         NettyLink link = new NettyLink(channel, channel.eventLoop(), setup, tls, endpoint.toString());
         FrameConnection connection = link.connection();
         connections.add(connection);
+        if (keyChanges.get() != keyChangesBefore) {
+            // The engine may have the old keys, and the notice has gone only to the connections before this one.
+            connection.upkeep().securityChanged(SecurityProvider.Change.KEYS);
+        }
         totals.opened(connection.traffic());
         var _ = channel.closeFuture().addListener(_ -> connections.remove(connection));
         var _ = connection.ended().thenRun(() -> {
@@ -290,6 +297,9 @@ public final class NettyTransport implements Transport {
 
     /// Checks every open connection again, after keys, roots or revocations have changed, or after some time.
     private void securityChanged(SecurityProvider.Change change) {
+        if (change == SecurityProvider.Change.KEYS) {
+            keyChanges.incrementAndGet();
+        }
         connections.forEach(connection -> connection.upkeep().securityChanged(change));
     }
 
