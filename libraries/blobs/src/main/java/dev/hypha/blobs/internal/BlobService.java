@@ -29,6 +29,7 @@ public final class BlobService implements NodeService {
     private final Workers workers;
     private final BlobFiles files;
     private final Leases leases;
+    private final Fetcher fetcher;
     private final Copies copies;
     private final IncomingUploads uploads;
     private final LoadedValues values;
@@ -72,7 +73,7 @@ public final class BlobService implements NodeService {
                 Long.parseLong(setting(BlobsLibrary.DISK_BYTES)),
                 Long.parseLong(setting(BlobsLibrary.CLIENT_BYTES)),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-        Fetcher fetcher = new Fetcher(workers, files, leases, received);
+        fetcher = new Fetcher(workers, files, leases, received);
         copies = new Copies(workers, files, leases, fetcher);
         uploads = new IncomingUploads(workers.self(), files, leases, copies, received);
         values = new LoadedValues(node.calls(), files, leases, fetcher, copies);
@@ -185,6 +186,7 @@ public final class BlobService implements NodeService {
 
     @Override
     public void connectionsChanged(NodeId peer) {
+        fetcher.connectionsChanged();
         copies.connectionsChanged(peer);
     }
 

@@ -30,6 +30,12 @@ final class Copies {
     /// After this time a worker that leaves begins no further upload.
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(20);
 
+    /// How long the last worker waits for another one. It covers the longest pause between two attempts to connect,
+    /// and a join.
+    private static final Duration SUCCESSOR_WAIT = Duration.ofSeconds(10);
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
     private final Workers workers;
     private final BlobFiles files;
     private final Leases leases;
@@ -38,6 +44,8 @@ final class Copies {
 
     /// The nodes that may have restarted since the last repair.
     private final Set<NodeId> reconnected = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean hadPartner;
 
     Copies(Workers workers, BlobFiles files, Leases leases, Fetcher fetcher) {
         this.workers = workers;
@@ -76,6 +84,11 @@ final class Copies {
         }
     }
 
+    /// Records that this worker has not always been the only one.
+    void metPartner() {
+        hadPartner = true;
+    }
+
     /// Completes a `put`. It is taken back if there are other workers, and they refuse.
     Reply makeSecond(Lease lease) throws InterruptedException {
         Reply reply = copy(lease);
@@ -95,10 +108,11 @@ final class Copies {
         Set<NodeId> changed = Set.copyOf(reconnected);
         reconnected.removeAll(changed);
         List<NodeId> active = workers.active();
+        boolean isAlone = active.stream().allMatch(workers.self()::equals);
         for (Lease lease : leases.all()) {
             @Nullable NodeId partner = lease.partner;
             boolean isInDoubt = partner != null && (changed.contains(partner) || !active.contains(partner));
-            if (lease.isKept && (isInDoubt || lease.checkAt <= leases.now())) {
+            if (lease.isKept && (isInDoubt || (!isAlone && lease.checkAt <= leases.now()))) {
                 Reply reply = copy(lease);
                 if (reply.status() == Status.REFUSED && partner != null) {
                     LOG.warn("HYP-SHARE-002 {} has only one copy left: {}", lease.key, reply.text());
@@ -111,12 +125,35 @@ final class Copies {
 
     /// Sends away what no other worker keeps.
     void handOver() throws InterruptedException {
-        long until = leases.now() + HAND_OVER_MAX.toMillis();
+        long begun = leases.now();
+        int lost = 0;
         for (Lease lease : leases.all()) {
-            if (lease.isKept && leases.now() < until) {
-                var _ = copy(lease);
+            if (lease.isKept
+                    && leases.now() - begun < HAND_OVER_MAX.toMillis()
+                    && !handOver(lease, begun + SUCCESSOR_WAIT.toMillis())) {
+                lost++;
             }
         }
+        if (lost > 0) {
+            LOG.info("node {} leaves, and no other worker has taken {} of its shared values", workers.self(), lost);
+        }
+    }
+
+    /// Returns false if the value lives and no worker has taken it.
+    private boolean handOver(Lease lease, long until) throws InterruptedException {
+        while (true) {
+            boolean isLastTry = leases.now() >= until || !expectsWorker(); // first, or one could join unnoticed
+            Status status = copy(lease).status();
+            if (status != Status.ABSENT || isLastTry) {
+                return status == Status.KEPT || status == Status.CLOSED;
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /// A deployment stops this worker as soon as the previous one is ready, which may be before the two have met.
+    private boolean expectsWorker() {
+        return workers.isAnyJoining() || (hadPartner && (workers.isAnyConnecting() || workers.hasClient()));
     }
 
     /// Offers a value to the partner, or else to the next worker that takes it.
@@ -130,7 +167,10 @@ final class Copies {
         lease.partner = null;
         try {
             Upload.Result result = new Upload(workers, offer, lease.key.bytes(), pieces(lease)).toFirstOf(candidates);
-            result.keeper().ifPresent(keeper -> lease.partner = keeper);
+            result.keeper().ifPresent(keeper -> {
+                lease.partner = keeper;
+                metPartner();
+            });
             if (result.reply().status() == Status.CLOSED) {
                 leases.end(lease.key);
             }
@@ -138,7 +178,9 @@ final class Copies {
         } catch (IOException e) {
             return Reply.of(Status.DAMAGED);
         } finally {
-            lease.checkAt = leases.now() + (lease.partner == null ? RETRY : CONFIRM).toMillis();
+            Duration retry =
+                    candidates.isEmpty() ? Duration.ZERO : RETRY; // the first worker that comes gets it at once
+            lease.checkAt = leases.now() + (lease.partner == null ? retry : CONFIRM).toMillis();
         }
     }
 

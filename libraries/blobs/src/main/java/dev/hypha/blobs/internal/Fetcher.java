@@ -24,6 +24,11 @@ final class Fetcher {
     /// How long a search is repeated while a worker that may have the value does not answer.
     private static final Duration SEARCH = Duration.ofSeconds(3);
 
+    /// How long a search is repeated after a connection has opened or closed. A new worker gets calls before it knows
+    /// the other workers.
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private static final Duration SEARCH_MAX = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /// So many workers are asked first. Unless workers have come since, the value is on two of them.
@@ -33,17 +38,23 @@ final class Fetcher {
     private final BlobFiles files;
     private final Leases leases;
     private final LongAdder received;
+    private volatile long changedAt;
 
     Fetcher(Workers workers, BlobFiles files, Leases leases, LongAdder received) {
         this.workers = workers;
         this.files = files;
         this.leases = leases;
         this.received = received;
+        this.changedAt = leases.now(); // the service starts on first use, and has missed the changes before
+    }
+
+    void connectionsChanged() {
+        changedAt = leases.now();
     }
 
     /// @throws SharedValueException if no worker has sent it, or this node has no room
     Lease fetch(ValueKey key) throws InterruptedException {
-        long until = leases.now() + SEARCH.toMillis();
+        long begun = leases.now();
         while (!leases.hasEnded(key)) {
             List<String> troubles = new ArrayList<>();
             List<NodeId> others = workers.othersFor(key.id());
@@ -58,13 +69,21 @@ final class Fetcher {
             @Nullable Lease arrived = leases.find(key.text());
             if (arrived != null) {
                 return arrived;
-            } else if (leases.now() >= until || (troubles.isEmpty() && !workers.isAnyConnecting())) {
+            } else if (leases.now() - begun >= patience(troubles).toMillis()) {
                 throw missing(key, troubles);
             }
             Thread.sleep(PAUSE);
         }
         throw new SharedValueException("HYP-SHARE-001 " + key
                 + " has ended, because its share was closed; join the calls before you close it, or use keepFor");
+    }
+
+    /// How long a search may last as things stand.
+    private Duration patience(List<String> troubles) {
+        if (workers.isAnotherDraining() || leases.now() - changedAt < SETTLING.toMillis()) {
+            return SEARCH_MAX;
+        }
+        return !troubles.isEmpty() || workers.isAnyConnecting() ? SEARCH : Duration.ZERO;
     }
 
     private SharedValueException missing(ValueKey key, List<String> troubles) {

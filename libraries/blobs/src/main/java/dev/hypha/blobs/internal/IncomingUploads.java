@@ -42,6 +42,7 @@ final class IncomingUploads {
         ValueKey key = ValueKey.parse(offer.key());
         Optional<String> keptFor = offer.keptFor().filter(_ -> isWorker(task));
         Optional<NodeId> partner = keptFor.map(_ -> task.caller());
+        offer.keptFor().ifPresent(_ -> copies.metPartner()); // also one that this node does not know yet
         @Nullable Lease known = leases.find(offer.key());
         try {
             if (leases.hasEnded(key)) {

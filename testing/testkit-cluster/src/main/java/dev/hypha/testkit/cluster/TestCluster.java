@@ -6,8 +6,6 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.ClusterRuntimeBuilder;
-import dev.hypha.codec.CatalogueSet;
-import dev.hypha.codec.ForyCodec;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.internal.Ed25519;
 import java.io.IOException;
@@ -44,12 +42,6 @@ public final class TestCluster implements AutoCloseable, FaultyNodes {
 
     private static final Duration NOTICE = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-    static {
-        // The first value in a JVM loads the codec's classes, and its connection is silent meanwhile. On a busy machine
-        // that lasts longer than these nodes wait, so they would declare each other dead and lose the call.
-        var _ = new ForyCodec(CatalogueSet.of()).copy(new ArrayList<>(List.of(PATIENCE)));
-    }
 
     private final long seed;
     private final ClusterSetup setup;

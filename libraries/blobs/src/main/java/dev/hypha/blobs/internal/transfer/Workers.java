@@ -13,8 +13,10 @@ import dev.hypha.spi.StableHash;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Calls a library's functions on workers, with the rights of this node. Thread safe.
 public final class Workers {
@@ -39,6 +41,25 @@ public final class Workers {
     /// Whether a worker may be out of reach only for a moment.
     public boolean isAnyConnecting() {
         return !in(NodeInfo.State.CONNECTING).isEmpty();
+    }
+
+    /// Whether a worker drains. It cannot be asked, but it still sends what it has.
+    public boolean isAnotherDraining() {
+        return in(NodeInfo.State.DRAINING).stream().anyMatch(each -> !each.equals(self()));
+    }
+
+    /// Whether a worker has connected to this node, which cannot call it yet.
+    public boolean isAnyJoining() {
+        Set<NodeId> known = new HashSet<>(active());
+        known.addAll(in(NodeInfo.State.DRAINING));
+        return node.peers().values().stream()
+                .anyMatch(peer ->
+                        peer.hello().runsCalls() && !known.contains(peer.hello().node()));
+    }
+
+    /// Whether a client is connected. Workers that have no addresses of each other meet through it.
+    public boolean hasClient() {
+        return node.peers().values().stream().anyMatch(peer -> !peer.hello().runsCalls());
     }
 
     private List<NodeId> in(NodeInfo.State state) {
