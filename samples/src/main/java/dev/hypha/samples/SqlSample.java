@@ -2,7 +2,6 @@ package dev.hypha.samples;
 
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
-import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.cluster.ClusterRuntime;
@@ -66,13 +65,7 @@ public final class SqlSample {
                     .peers(workers.endpoints())
                     .connectTimeout(Duration.ofMinutes(1))
                     .start()) {
-                while (client.nodes().stream()
-                                .filter(each -> each.runsCalls() && each.state() == NodeInfo.State.ACTIVE)
-                                .count()
-                        < WORKERS) {
-                    workers.awaitReady();
-                    Thread.sleep(10);
-                }
+                workers.awaitKnownTo(client);
                 Sql sql = Sql.of(client).strict().waiting(Duration.ofSeconds(30));
                 isRight = salesAreRight(sql, all) && tasksAreRight(sql, client);
             }

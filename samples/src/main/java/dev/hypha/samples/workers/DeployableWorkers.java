@@ -1,6 +1,5 @@
 package dev.hypha.samples.workers;
 
-import dev.hypha.NodeInfo;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.units.DeployKey;
 import java.io.IOException;
@@ -33,13 +32,7 @@ public record DeployableWorkers(Workers workers, ClusterRuntime client) implemen
                 .peers(workers.endpoints())
                 .connectTimeout(Duration.ofMinutes(1))
                 .start();
-        while (client.nodes().stream()
-                        .filter(each -> each.runsCalls() && each.state() == NodeInfo.State.ACTIVE)
-                        .count()
-                < 3) {
-            workers.awaitReady();
-            Thread.sleep(10);
-        }
+        workers.awaitKnownTo(client);
         return new DeployableWorkers(workers, client);
     }
 

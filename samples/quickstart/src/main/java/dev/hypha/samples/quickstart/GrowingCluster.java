@@ -11,16 +11,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
-/// Spawns a whole batch while the cluster has one worker, and then starts two more. They take over calls that wait,
-/// although nothing here asks for that, and all nodes have their default settings.
+/// Spawns a batch while the cluster has one worker, and then starts two more. They take over calls that wait, although
+/// nothing here asks for that, and all nodes have their default settings.
 final class GrowingCluster {
-    /// The duration of the batch on one worker, in multiples of that worker's start. The others start more slowly,
-    /// because they share the processors with the batch.
-    private static final int DURATION_IN_STARTS = 4;
-
-    /// News of a worker takes its time to spread, however fast the machine is.
-    private static final double SECONDS_MIN = 6;
+    /// The work that waits when the last worker has joined, in seconds of one worker.
+    private static final double BACKLOG_SECONDS = 5;
 
     private GrowingCluster() {}
 
@@ -34,32 +32,60 @@ final class GrowingCluster {
             double start = Quickstart.secondsSince(starting);
             out.printf("Workers:  %s (ready after %.1f s)%n", workers.last().name(), start);
             try (DistributedRuntime runtime = Quickstart.connect(workers)) {
-                RepeatedText batch = text.lasting(Math.max(SECONDS_MIN, DURATION_IN_STARTS * start), runtime);
+                RepeatedText batch = text.lasting(BACKLOG_SECONDS, runtime);
                 out.printf(
                         "Text:     %,.1f MB of %s, %,d times over%n",
                         batch.bytes() / 1e6, corpus.source(), batch.times());
                 List<JoinHandle<ShardCount>> calls = batch.spawn(runtime);
-                out.printf("Spawned:  all %d calls, while there is one worker%n", calls.size());
-                addTwo(out, workers, calls);
+                out.printf("Spawned:  %d calls, and another for each that ends until two workers join%n", calls.size());
+                keepBacklogUntil(addTwo(workers, runtime), batch, calls, runtime);
+                long ended = ended(calls);
+                for (WorkerProcess each : workers.processes().subList(1, 3)) {
+                    out.printf("Added:    %s at %s, when %d calls had ended%n", each.name(), each.endpoint(), ended);
+                }
                 WordTally tally = addUp(calls);
                 for (WorkerProcess each : workers.processes()) {
                     int share = tally.shardsByNode().getOrDefault(each.name(), 0);
                     out.printf(
                             "Share:    %s ran %d calls (%.0f %%)%n", each.name(), share, 100.0 * share / calls.size());
                 }
-                return check(out, batch, tally);
+                return check(out, batch.extendedTo(calls.size()), tally);
             }
         }
     }
 
-    private static void addTwo(PrintStream out, Workers workers, List<JoinHandle<ShardCount>> calls)
+    /// Starts two workers. The result is done when both have joined.
+    private static Future<?> addTwo(Workers workers, DistributedRuntime runtime)
             throws IOException, InterruptedException {
         String first = workers.last().endpoint();
-        for (WorkerProcess each : List.of(workers.add("--peer", first), workers.add("--peer", first))) {
-            String endpoint = each.endpoint();
-            long ended = calls.stream().filter(JoinHandle::isDone).count();
-            out.printf("Added:    %s at %s, when %d calls had ended%n", each.name(), endpoint, ended);
+        workers.add("--peer", first);
+        workers.add("--peer", first);
+        FutureTask<Workers> joined = new FutureTask<>(() -> {
+            workers.awaitKnownTo(runtime);
+            return workers;
+        });
+        Thread.startVirtualThread(joined);
+        return joined;
+    }
+
+    /// Replaces the calls that end, because a JVM may take any time to start on a busy machine.
+    private static void keepBacklogUntil(
+            Future<?> joined, RepeatedText batch, List<JoinHandle<ShardCount>> calls, DistributedRuntime runtime)
+            throws IOException, InterruptedException {
+        while (!joined.isDone()) {
+            long wanted = ended(calls) + batch.shards().size();
+            while (calls.size() < wanted) {
+                calls.add(batch.spawn(calls.size(), runtime));
+            }
+            Thread.sleep(100);
         }
+        if (joined.state() == Future.State.FAILED) {
+            throw new IOException(joined.exceptionNow().getMessage(), joined.exceptionNow());
+        }
+    }
+
+    private static long ended(List<JoinHandle<ShardCount>> calls) {
+        return calls.stream().filter(JoinHandle::isDone).count();
     }
 
     private static WordTally addUp(List<JoinHandle<ShardCount>> calls) throws InterruptedException {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// A batch of a chosen duration. A fast machine counts all of the JDK's sources before another JVM has started, so
 /// this batch counts its text several times.
@@ -65,10 +66,25 @@ record RepeatedText(List<TextShard> shards, int times) {
     /// Spawns all calls at once.
     List<JoinHandle<ShardCount>> spawn(DistributedRuntime runtime) {
         List<JoinHandle<ShardCount>> calls = new ArrayList<>();
-        for (TextShard shard : shards) {
-            calls.add(runtime.spawn(ShardCounterCalls.countRepeatedly(shard.number(), shard.text(), times)));
+        for (int number = 0; number < shards.size(); number++) {
+            calls.add(spawn(number, runtime));
         }
         return calls;
+    }
+
+    /// Spawns one call. After the last shard, the text begins again.
+    JoinHandle<ShardCount> spawn(int number, DistributedRuntime runtime) {
+        return runtime.spawn(
+                ShardCounterCalls.countRepeatedly(number, shard(number).text(), times));
+    }
+
+    /// The text that so many calls count.
+    RepeatedText extendedTo(int calls) {
+        return new RepeatedText(IntStream.range(0, calls).mapToObj(this::shard).toList(), times);
+    }
+
+    private TextShard shard(int number) {
+        return shards.get(number % shards.size());
     }
 
     /// The right result: this thread counts once, and multiplies.

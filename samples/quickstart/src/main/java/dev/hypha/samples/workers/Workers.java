@@ -1,12 +1,17 @@
 package dev.hypha.samples.workers;
 
+import dev.hypha.DistributedRuntime;
+import dev.hypha.NodeInfo;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The worker processes of a run.
 public final class Workers implements AutoCloseable {
+    private static final Duration JOIN_MAX = Duration.ofMinutes(1);
+
     private final Program program;
     private final String cluster;
     private final List<WorkerProcess> processes = new CopyOnWriteArrayList<>();
@@ -66,6 +71,27 @@ public final class Workers implements AutoCloseable {
     public void awaitReady() throws IOException, InterruptedException {
         for (WorkerProcess process : processes) {
             String unusedAsOnlyTheWaitMatters = process.endpoint();
+        }
+    }
+
+    /// Waits until all workers are ready, and a caller can send calls to each.
+    ///
+    /// @param caller a node of their cluster
+    /// @throws IOException if one ended or takes too long
+    /// @throws InterruptedException if interrupted while waiting
+    public void awaitKnownTo(DistributedRuntime caller) throws IOException, InterruptedException {
+        awaitReady();
+        long deadline = System.nanoTime() + JOIN_MAX.toNanos();
+        for (WorkerProcess process : processes) {
+            while (caller.nodes().stream()
+                    .noneMatch(
+                            node -> node.id().name().equals(process.name()) && node.state() == NodeInfo.State.ACTIVE)) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException(process.name() + " at " + process.endpoint() + " has not joined after "
+                            + JOIN_MAX.toSeconds() + " s");
+                }
+                Thread.sleep(10);
+            }
         }
     }
 
