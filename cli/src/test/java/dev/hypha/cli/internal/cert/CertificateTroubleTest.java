@@ -53,7 +53,7 @@ class CertificateTroubleTest {
         terminal.succeed("ca issue worker-1 --lifetime 1h");
     }
 
-    /// The next thing that a renewer says, an hour apart in its time.
+    /// The first line that a renewer logs if it starts so much later.
     private String said(Duration later) throws InterruptedException {
         BlockingQueue<String> said = new LinkedBlockingQueue<>();
         AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
@@ -67,17 +67,19 @@ class CertificateTroubleTest {
         log.setLevel(Level.INFO); // commands of other tests in this JVM have made the log quiet
         log.addAppender(appender);
         Instant then = Instant.now().plus(later);
-        try (CertificateRenewer renewer = new CertificateRenewer(
+        CertificateRenewer renewer = new CertificateRenewer(
                 folder.resolve("worker-1"),
                 Optional.of(nobody()),
                 Passphrase.NONE,
                 InstantSource.fixed(then),
-                new SecureRandom())) {
+                new SecureRandom());
+        try (renewer) {
             renewer.start();
             return said.take();
         } finally {
             log.detachAppender(appender);
             log.setLevel(null);
+            renewer.awaitEnd(); // or its next line could be taken for that of the next renewer
         }
     }
 
