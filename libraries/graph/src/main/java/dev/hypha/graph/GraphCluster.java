@@ -74,7 +74,7 @@ public final class GraphCluster {
             throws InterruptedException {
         GraphMaster master = new GraphMaster(runtime, PATIENCE);
         GraphPlan plan = new GraphPlan(
-                BucketFunctions.pinned(runtime, JobPaths.checked(spec).pinned(runtime), PATIENCE));
+                BucketFunctions.pinned(runtime, JobPaths.checked(spec).pinned(runtime)));
         master.ensure(plan.checkpoints());
         String request = submission.toString().replace("-", "").substring(0, REQUEST_LENGTH);
         return new SubmittedJob(

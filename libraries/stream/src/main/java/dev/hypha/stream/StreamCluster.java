@@ -5,6 +5,7 @@ import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.jobs.internal.JobView;
 import dev.hypha.jobs.internal.MasterAnswer;
@@ -31,7 +32,7 @@ public final class StreamCluster {
 
     private StreamCluster() {}
 
-    /// A request to the master.
+    /// A request to the master, or to a node.
     @FunctionalInterface
     interface Request<T> {
         T send() throws InterruptedException;
@@ -86,13 +87,8 @@ public final class StreamCluster {
         } catch (IllegalArgumentException e) {
             placement = Placement.ANY; // the node reports it with the other mistakes
         }
-        return Messages.read(
-                call(
-                        runtime,
-                        StreamFunctionsCalls.check(spec.json(), submission)
-                                .on(placement)
-                                .within(PATIENCE)),
-                StreamPlan.Checked.class);
+        Call<String> check = StreamFunctionsCalls.check(spec.json(), submission).on(placement);
+        return Messages.read(ask(() -> JobCheck.DEFAULT.run(runtime, check)), StreamPlan.Checked.class);
     }
 
     /// Finds a job by its id or name.
@@ -181,12 +177,6 @@ public final class StreamCluster {
             return request.send();
         } catch (JobException e) {
             throw new StreamException(StreamException.Kind.REQUEST, e.reason(), e);
-        }
-    }
-
-    static <T> T call(DistributedRuntime runtime, Call<T> call) throws InterruptedException {
-        try {
-            return runtime.spawn(call).join();
         } catch (CallFailedException e) {
             String message = e.failure().message();
             int own = message.indexOf("HYP-STREAM-");

@@ -120,8 +120,8 @@ public final class SubmittedStream {
 
     private <T> T onNode(Function<String, Call<T>> call) throws InterruptedException {
         StreamPlan plan = plan();
-        return StreamCluster.call(
-                runtime, call.apply(Messages.write(plan)).on(plan.staffing().placement()));
+        Call<T> placed = call.apply(Messages.write(plan)).on(plan.staffing().placement());
+        return StreamCluster.ask(() -> runtime.spawn(placed).join());
     }
 
     /// The job's log from a line on, numbered from 0. The master keeps the last 500 lines.

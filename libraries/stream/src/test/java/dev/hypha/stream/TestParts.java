@@ -25,6 +25,7 @@ public final class TestParts implements StreamExtension {
     public Map<String, Function<Options, StreamProgram>> programs() {
         return Map.of("count", options -> {
             String state = options.text("state", "n");
+            options.value("held-by").ifPresent(probe -> SlowCheckTest.hold(probe.toString()));
             return (in, out) -> in.events("in", View.class)
                     .neverLeftOut()
                     .timedBy(AT, Duration.ZERO)

@@ -12,10 +12,11 @@ import dev.hypha.graph.JobSpec;
 import dev.hypha.graph.internal.BucketSink;
 import dev.hypha.graph.internal.Failures;
 import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.jobs.internal.JobCheck;
+import dev.hypha.jobs.internal.JobException;
 import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -27,16 +28,13 @@ public final class BucketFunctions {
     /// Returns the job with the versions of the objects that it reads, so that all workers read the same ones.
     ///
     /// @throws GraphException if a bucket cannot be used
-    public static JobSpec pinned(DistributedRuntime runtime, JobSpec spec, Duration patience)
-            throws InterruptedException {
+    public static JobSpec pinned(DistributedRuntime runtime, JobSpec spec) throws InterruptedException {
         if (!(access().source(spec) instanceof BucketEdges) && !(access().sink(spec) instanceof BucketSink)) {
             return spec;
         }
         try {
-            Map<String, String> source = runtime.spawn(BucketFunctionsCalls.check(spec)
-                            .on(GraphKind.GRAPH.workers(new GraphPlan(spec)))
-                            .within(patience))
-                    .join();
+            Map<String, String> source = JobCheck.DEFAULT.run(
+                    runtime, BucketFunctionsCalls.check(spec).on(GraphKind.GRAPH.workers(new GraphPlan(spec))));
             return new JobSpec(
                     spec.name(),
                     source,
@@ -47,6 +45,8 @@ public final class BucketFunctions {
                     spec.execution(),
                     spec.checkpoint(),
                     spec.state());
+        } catch (JobException e) {
+            throw GraphMaster.translated(e);
         } catch (CallFailedException e) {
             String message = e.failure().message();
             throw Failures.of(message.substring(Math.max(0, message.indexOf("HYP-GRAPH-"))));

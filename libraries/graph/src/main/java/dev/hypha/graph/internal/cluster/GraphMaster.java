@@ -92,7 +92,7 @@ public final class GraphMaster {
         }
     }
 
-    private static GraphException translated(JobException cause) {
+    static GraphException translated(JobException cause) {
         GraphException failure = Failures.of(cause.getMessage());
         failure.initCause(cause);
         return failure;
