@@ -34,7 +34,9 @@ class BenchmarksTest {
             observation.ObservationOverhead                 | Processor time of a call
             calls.CallSpeed hypha netty-codec-vt netty-echo | record of 1 MB
             batches.BatchSpeed                              | every tenth call is long
-            files.FileSpeed count-json count-csv filter     | a filter that writes JSON
+            files.FileSpeed count-json                      | count by page and minute, JSON Lines
+            files.FileSpeed count-csv                       | the same over CSV
+            files.FileSpeed filter                          | a filter that writes JSON
             graphs.GraphSpeed                               | LCC
             graphs.GraphJobSpeed                            | rmat-8
             graphs.GraphCheckpoints FOLDER 8                | of CPU time
