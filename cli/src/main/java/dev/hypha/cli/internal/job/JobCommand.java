@@ -6,6 +6,7 @@ import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.spi.Catalogue;
 import java.util.List;
 
@@ -20,7 +21,7 @@ abstract class JobCommand extends ClusterCommand {
 
     @Override
     protected final ClusterRuntime connect(ClientOptions options) {
-        DefaultLog.quiet();
+        DefaultLog.quiet(JobCheck.class);
         return options.connectBriefly(KINDS.stream().map(JobCommands::functions).toArray(Catalogue[]::new));
     }
 

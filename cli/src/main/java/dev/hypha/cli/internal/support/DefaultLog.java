@@ -18,9 +18,14 @@ public final class DefaultLog {
     }
 
     /// Logs only errors from now on, because the command prints its own messages.
-    public static void quiet() {
+    ///
+    /// @param heard classes whose warnings still appear, because they report on a long wait
+    public static void quiet(Class<?>... heard) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context && isUsedBy(context)) {
             context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+            for (Class<?> each : heard) {
+                context.getLogger(each).setLevel(Level.WARN);
+            }
         }
     }
 }
