@@ -32,7 +32,8 @@ class BenchmarksTest {
             durable.DurableSpeed --short                    | submit to result
             coordination.CoordinationSpeed                  | first write after a killed leader
             observation.ObservationOverhead                 | Processor time of a call
-            calls.CallSpeed hypha netty-codec-vt netty-echo | record of 1 MB
+            calls.CallSpeed hypha                           | record of 1 MB
+            calls.CallSpeed netty-codec-vt netty-echo       | record of 1 MB
             batches.BatchSpeed                              | every tenth call is long
             files.FileSpeed count-json                      | count by page and minute, JSON Lines
             files.FileSpeed count-csv                       | the same over CSV
