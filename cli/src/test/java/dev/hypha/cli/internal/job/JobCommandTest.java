@@ -194,8 +194,9 @@ class JobCommandTest {
             assertEquals(0, job("status", id, "-o", "json", "--peer", peer));
             assertTrue(out.toString().contains("\"phase\" : \"paused\""), out::toString);
             assertEquals(0, job("resume", id, "--peer", peer));
-            await("ls", "", peer, "running  superstep: superstep ");
-            assertTrue(out.toString().contains(" to go"), out::toString);
+            // The first report after a pause has no estimate, which needs a finished superstep.
+            await("ls", "", peer, " to go");
+            assertTrue(out.toString().contains("running  superstep: superstep "), out::toString);
             await("workers", "", peer, "   1  " + id);
             assertEquals(0, job("cancel", "long", "--peer", peer));
             await("ls", "", peer, "cancelled  cancelled: HYP-GRAPH-004 ");
