@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.core.internal.channels.ChannelOutlets;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
@@ -13,10 +14,8 @@ import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
-import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
-import dev.hypha.spi.WireReader;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
@@ -41,12 +40,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     private final NodeParts node;
     private final Connection connection;
-
-    /// Reads the small results that the event loop may not.
-    private final SharedThreads results = new SharedThreads();
-
     private final Owner owner;
     private final Callee callee;
+    private final IncomingResults results;
     private final IdRing<SpawnedCall<?>> calls = new IdRing<>();
     private final ChannelOutlets outlets = new ChannelOutlets();
     private long lastCallId;
@@ -82,6 +78,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
         this.connection = connection;
         this.owner = owner;
         this.callee = new Callee(node, connection.peer());
+        this.results = new IncomingResults(node, peerId());
     }
 
     @Override
@@ -218,7 +215,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     /// Takes a waiting call back. The callee cannot start it, because it receives no PROCEED.
     void takeBack(long callId) {
-        connection.send(new ControlFrame(FrameType.CANCEL, CalleeSession.CANCEL_TAKES_BACK, callId));
+        connection.send(new ControlFrame(FrameType.CANCEL, ControlFlags.CANCEL_TAKES_BACK, callId));
     }
 
     // ---- called by the event loop
@@ -238,10 +235,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
             case FrameType.CHECKPOINT -> onCheckpoint(frame);
             case FrameType.GOAWAY -> {
                 draining = true;
-                if ((frame.flags() & CalleeSession.GOAWAY_SETTLED) != 0) {
+                if ((frame.flags() & ControlFlags.GOAWAY_SETTLED) != 0) {
                     settled = true;
                 }
-                if ((frame.flags() & CalleeSession.GOAWAY_CUTS_OFF) != 0) {
+                if ((frame.flags() & ControlFlags.GOAWAY_CUTS_OFF) != 0) {
                     cutOff = true;
                 }
                 node.peers().changed();
@@ -277,8 +274,8 @@ final class CallerLink implements ChannelLink, FrameHandler {
         if (call == null) {
             return;
         }
-        if ((frame.flags() & CalleeSession.QUEUED_FOR_PROCESSOR) == 0) {
-            if ((frame.flags() & CalleeSession.QUEUED_AGAIN) == 0 ? call.queuedThere() : call.queuedAgainThere()) {
+        if ((frame.flags() & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
+            if ((frame.flags() & ControlFlags.QUEUED_AGAIN) == 0 ? call.queuedThere() : call.queuedAgainThere()) {
                 node.peers().moves().queuedThere(call, this);
             }
         } else if (call.queuedAgainThere()) {
@@ -287,10 +284,10 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     private void onRoom(IncomingFrame frame) {
-        if ((frame.flags() & CalleeSession.ROOM_PROCESSOR) != 0) {
+        if ((frame.flags() & ControlFlags.ROOM_PROCESSOR) != 0) {
             node.balancing().idle(this);
-        } else if ((frame.flags() & (CalleeSession.ROOM_STUCK | CalleeSession.ROOM_RECOVERED)) != 0) {
-            callee.reportedStuck((frame.flags() & CalleeSession.ROOM_STUCK) != 0);
+        } else if ((frame.flags() & (ControlFlags.ROOM_STUCK | ControlFlags.ROOM_RECOVERED)) != 0) {
+            callee.reportedStuck((frame.flags() & ControlFlags.ROOM_STUCK) != 0);
             node.peers().changed();
         } else {
             callee.rooms().of(RoomFrame.read(frame.body()).resources()).freed();
@@ -321,17 +318,13 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 }
                 calls.remove(frame.id(), call);
                 call.attemptFailed(failure, this);
-            } else if (size <= InlineValues.BYTES_MAX && readsInline(call, frame.body())) {
+            } else if (IncomingResults.readsInline(call, frame)) {
                 calls.remove(frame.id(), call);
-                succeed(call, frame.body());
+                results.read(call, frame.body());
             } else {
+                RetainedBody body = frame.retain(); // first: if memory is short, the call ends with the connection
                 calls.remove(frame.id(), call);
-                RetainedBody body = frame.retain();
-                if (size <= InlineValues.BYTES_MAX) {
-                    results.add(() -> succeed(call, body));
-                } else {
-                    Thread.startVirtualThread(() -> succeed(call, body));
-                }
+                results.readLater(call, body, size);
             }
         } else if (frame.id() <= lastCallId) {
             endedCalls++; // the call timed out here
@@ -355,42 +348,16 @@ final class CallerLink implements ChannelLink, FrameHandler {
         connection.consumed(size);
     }
 
-    private static boolean readsInline(SpawnedCall<?> call, WireReader body) {
-        Unit origin = call.origin();
-        return InlineValues.readsResult(
-                call.call().function(), call.call().unit().isEmpty() ? origin.values() : origin.results(), body);
-    }
-
     @Override
     public void onReadComplete() {
-        results.start();
-    }
-
-    private void succeed(SpawnedCall<?> call, RetainedBody body) {
-        try (body) {
-            succeed(call, body.reader());
-        }
-    }
-
-    private <R> void succeed(SpawnedCall<R> call, WireReader body) {
-        FunctionDescriptor<?, R> function = call.call().function();
-        R result;
-        try {
-            result = function.readResult(
-                    call.call().unit().isEmpty() ? body : call.origin().resultReader(body.buffer()));
-        } catch (RuntimeException | Error e) {
-            call.fail(OutcomeFrame.unreadableResult(function, e));
-            return;
-        }
-        node.health().succeeded(call, peerId());
-        call.succeed(result);
+        results.startAll();
     }
 
     private void onStarted(IncomingFrame frame) {
         @Nullable SpawnedCall<?> call = calls.get(frame.id());
         // from here on, losing the node means that the call may have run
         boolean goesOn = call != null && call.startedThere();
-        if ((frame.flags() & CalleeSession.STARTED_AWAITS_PROCEED) == 0) {
+        if ((frame.flags() & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
             return;
         }
         if (call != null && goesOn) {
@@ -417,7 +384,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     @Override
     public void onClosed(CloseReason reason) {
-        ErrorGuard.untilMemory(results::start); // those of a read that broke off
+        ErrorGuard.untilMemory(results::startAll); // those of a read that broke off
         end(reason);
     }
 

@@ -7,6 +7,7 @@ import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.CheckpointFrame;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
@@ -312,8 +313,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (has(ADOPTED)) {
             proceed();
         } else {
-            session.connection()
-                    .send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId));
+            session.connection().send(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, callId));
         }
     }
 
@@ -358,7 +358,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (session.knows(Features.PROCESSORS) && !session.isClosed()) {
             setBits(WAIT_TOLD);
             session.connection()
-                    .send(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_FOR_PROCESSOR, callId, true));
+                    .send(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, callId, true));
         } else {
             clearBits(WAIT_TOLD);
         }
@@ -372,7 +372,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     void reportWaitForSlot() {
         if (!session.isClosed()) {
-            session.queued(this, CalleeSession.QUEUED_AGAIN);
+            session.queued(this, ControlFlags.QUEUED_AGAIN);
         } else if (detached()) {
             setBits(ADOPTED); // its caller took it for started
         }
@@ -384,7 +384,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             node.executions().processors().consented(this);
         } else if (!session.isClosed()) {
             session.connection()
-                    .send(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, callId, true));
+                    .send(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, callId, true));
         } else if (detached()) { // the end of the session cancels the others
             session.orphans().add(this);
         }

@@ -17,6 +17,7 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Endpoint;
@@ -137,7 +138,7 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
         peer.accept();
         JoinHandle<Void> handle = node.spawn(TestFunctionsCalls.sleep(1).on(THERE));
         var unusedSpawn = peer.next(FrameType.SPAWN);
-        peer.send(FrameType.GOAWAY, CalleeSession.GOAWAY_SETTLED, 0, _ -> {});
+        peer.send(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0, _ -> {});
         peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "the node leaves"));
         assertEquals(new Failure.NotStarted("node peer left before the call arrived"), failure(handle));
     }
@@ -192,7 +193,7 @@ class FailoverProtocolTest extends ChannelProtocolFixture {
         peer.connect();
         node.close();
         assertEquals(0, peer.next(FrameType.GOAWAY).flags());
-        assertEquals(CalleeSession.GOAWAY_SETTLED, peer.next(FrameType.GOAWAY).flags());
+        assertEquals(ControlFlags.GOAWAY_SETTLED, peer.next(FrameType.GOAWAY).flags());
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
@@ -100,19 +101,19 @@ enum GoldenCallFrame {
     UNIT_COMPLETE(new UnitFrame.Complete()),
     CHECKPOINT(checkpointFrame(), checkpoint()),
     AVOIDED(avoided(), avoided()),
-    GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, CalleeSession.GOAWAY_CUTS_OFF, 0), null),
+    GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_CUTS_OFF, 0), null),
     QUEUED(new ControlFrame(FrameType.QUEUED, 0, 9), null),
-    QUEUED_FOR_PROCESSOR(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_FOR_PROCESSOR, 9), null),
-    QUEUED_AGAIN(new ControlFrame(FrameType.QUEUED, CalleeSession.QUEUED_AGAIN, 9), null),
-    ROOM_PROCESSOR(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_PROCESSOR, 0), null),
-    ROOM_STUCK(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_STUCK, 0), null),
-    ROOM_RECOVERED(new ControlFrame(FrameType.ROOM, CalleeSession.ROOM_RECOVERED, 0), null),
+    QUEUED_FOR_PROCESSOR(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, 9), null),
+    QUEUED_AGAIN(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_AGAIN, 9), null),
+    ROOM_PROCESSOR(new ControlFrame(FrameType.ROOM, ControlFlags.ROOM_PROCESSOR, 0), null),
+    ROOM_STUCK(new ControlFrame(FrameType.ROOM, ControlFlags.ROOM_STUCK, 0), null),
+    ROOM_RECOVERED(new ControlFrame(FrameType.ROOM, ControlFlags.ROOM_RECOVERED, 0), null),
     STARTED(new ControlFrame(FrameType.STARTED, 0, 9), null),
-    STARTED_AWAITING(new ControlFrame(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, 9), null),
+    STARTED_AWAITING(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, 9), null),
     PROCEED(new ControlFrame(FrameType.PROCEED, 0, 9), null),
     CANCEL(new ControlFrame(FrameType.CANCEL, 0, 9), null),
     GOAWAY(new ControlFrame(FrameType.GOAWAY, 0, 0), null),
-    GOAWAY_SETTLED(new ControlFrame(FrameType.GOAWAY, CalleeSession.GOAWAY_SETTLED, 0), null),
+    GOAWAY_SETTLED(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0), null),
     FACTS(facts(), facts()),
     FUNCTIONS(functions(), functions()),
     ROOM(new RoomFrame(Map.of("gpu", 1L)), new RoomFrame(Map.of("gpu", 1L))),

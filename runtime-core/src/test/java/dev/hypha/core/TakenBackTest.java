@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameType;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class TakenBackTest extends ChannelProtocolFixture {
 
     private Frame takenBack() throws InterruptedException {
         Frame cancel = peer.next(FrameType.CANCEL);
-        assertEquals(CalleeSession.CANCEL_TAKES_BACK, cancel.flags());
+        assertEquals(ControlFlags.CANCEL_TAKES_BACK, cancel.flags());
         return cancel;
     }
 
@@ -81,7 +82,7 @@ class TakenBackTest extends ChannelProtocolFixture {
         long id = spawnedAtPeer();
         peer.send(FrameType.QUEUED, 0, id, _ -> {});
         var _ = takenBack();
-        peer.send(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, id, _ -> {});
+        peer.send(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, id, _ -> {});
         assertEquals(id, takenBack().id(), "and no PROCEED");
         peer.connection.close(new CloseReason(CloseReason.Kind.LOCAL, "lost"));
         assertAllRanHere();
@@ -91,7 +92,7 @@ class TakenBackTest extends ChannelProtocolFixture {
     void aCallThatHasStartedStays() throws InterruptedException {
         peer.accept();
         long id = spawnedAtPeer();
-        peer.send(FrameType.STARTED, CalleeSession.STARTED_AWAITS_PROCEED, id, _ -> {});
+        peer.send(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, id, _ -> {});
         assertEquals(id, peer.next(FrameType.PROCEED).id());
         peer.send(FrameType.QUEUED, 0, id, _ -> {}); // late
         peer.send(FrameType.OUTCOME, SUCCESS, id, out -> out.writeString("there"));
@@ -111,7 +112,7 @@ class TakenBackTest extends ChannelProtocolFixture {
         sleep(2, 0);
         assertEquals(2, peer.next(FrameType.QUEUED).id());
         for (long id = 1; id <= 2; id++) {
-            peer.send(FrameType.CANCEL, CalleeSession.CANCEL_TAKES_BACK, id, _ -> {});
+            peer.send(FrameType.CANCEL, ControlFlags.CANCEL_TAKES_BACK, id, _ -> {});
         }
         Frame back = nextOutcome();
         assertEquals(2, back.id());
