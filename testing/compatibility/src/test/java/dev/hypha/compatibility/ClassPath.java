@@ -30,6 +30,7 @@ final class ClassPath {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(Files::exists)
+                .filter(each -> !each.endsWith("pom.xml")) // Maven lists these for the scripts
                 .filter(each -> !each.toString().contains("build-junit"))
                 .filter(each -> !each.toAbsolutePath().equals(TESTS))
                 .toList();

@@ -71,7 +71,7 @@ class NewTypesTest {
     @ParameterizedTest
     @MethodSource("states")
     @SuppressWarnings("unchecked") // the same class, in another loader
-    void aReleaseRefusesNewTypesAndReadsWhatItReadBefore(ReleasedState state) throws Exception {
+    void aReleaseRefusesLaterTypesAndReadsItsOwn(ReleasedState state) throws Exception {
         URL[] tests = {getClass().getProtectionDomain().getCodeSource().getLocation()};
         try (URLClassLoader released = state.loader();
                 URLClassLoader loader = new URLClassLoader(tests, released)) {
@@ -86,7 +86,7 @@ class NewTypesTest {
                     InetAddress.getLoopbackAddress(),
                     Map.entry(1, 2))) {
                 assertEquals(
-                        "HYP-WIRE-002",
+                        state.number() < 4 ? "HYP-WIRE-002" : each,
                         then.apply(bytes(each, false), false),
                         each.getClass().getName());
             }

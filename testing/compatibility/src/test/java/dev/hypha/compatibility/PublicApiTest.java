@@ -107,7 +107,7 @@ class PublicApiTest {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-        List<JApiCmpArchive> released = state.jars().stream()
+        List<JApiCmpArchive> released = state.ownJars().stream()
                 .map(jar -> new JApiCmpArchive(jar.toFile(), state.name()))
                 .toList();
         List<JApiClass> compared = new JarArchiveComparator(options)
@@ -177,7 +177,7 @@ class PublicApiTest {
 
     private static List<String> publicTypes(ReleasedState state, ClassLoader loader) throws IOException {
         List<String> names = new ArrayList<>();
-        for (Path each : state.jars()) {
+        for (Path each : state.ownJars()) {
             try (JarFile jar = new JarFile(each.toFile())) {
                 jar.stream()
                         .filter(entry -> entry.getName().endsWith(".class") && hasPublicFlag(jar, entry))

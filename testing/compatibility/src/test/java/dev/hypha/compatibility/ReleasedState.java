@@ -1,6 +1,7 @@
 package dev.hypha.compatibility;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 record ReleasedState(String name, List<Path> jars) {
     private static final Path FOLDER = Path.of("released");
 
-    /// All released versions.
+    /// The releases whose manifests have no number, in their order.
+    private static final List<String> UNNUMBERED = List.of("02c6289", "cf31f80", "bdb0278", "c18b575");
+
+    /// All released versions, the oldest first.
     static List<ReleasedState> all() throws IOException {
         try (Stream<Path> folders = Files.list(FOLDER)) {
             return folders.filter(Files::isDirectory)
-                    .sorted()
                     .map(ReleasedState::in)
+                    .sorted(Comparator.comparingInt(ReleasedState::number))
                     .toList();
         }
     }
@@ -37,9 +42,9 @@ record ReleasedState(String name, List<Path> jars) {
         return all().stream().filter(state -> state.has(artifact)).toList();
     }
 
-    /// The last release. No artifact is ever removed, so it has the most.
+    /// The last release.
     static ReleasedState newest() throws IOException {
-        return Collections.max(all(), Comparator.comparingInt(state -> state.jars.size()));
+        return all().getLast();
     }
 
     private static ReleasedState in(Path folder) {
@@ -55,18 +60,35 @@ record ReleasedState(String name, List<Path> jars) {
         }
     }
 
+    /// Its place among the releases, from 1.
+    int number() {
+        if (UNNUMBERED.contains(name)) {
+            return UNNUMBERED.indexOf(name) + 1;
+        }
+        try (JarFile jar = new JarFile(jars.getFirst().toFile())) {
+            return Integer.parseInt(jar.getManifest().getMainAttributes().getValue("Hypha-Release"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Its jars without the relocated Netty, which is no part of its API.
+    List<Path> ownJars() {
+        return jars.stream().filter(jar -> !jar.endsWith("netty-shaded.jar")).toList();
+    }
+
     boolean has(String artifact) {
         return jars.stream().anyMatch(jar -> jar.endsWith(artifact + ".jar"));
     }
 
     /// Whether this is the first release, whose nodes lack much that all later ones have.
     boolean isFirst() {
-        return name.equals("02c6289");
+        return number() == 1;
     }
 
     /// Whether this is the second release, whose coordination has only the commands of its first format.
     boolean isSecond() {
-        return name.equals("cf31f80");
+        return number() == 2;
     }
 
     /// Its jars, and the libraries that the current code uses.
