@@ -13,13 +13,23 @@
 
   <artifactId>build-junit</artifactId>
   <name>Hypha :: build-junit</name>
-  <description>Limits and measures Hypha's own tests; not released</description>
+  <description>Watches, limits and measures Hypha's own tests; not released</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>testkit-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

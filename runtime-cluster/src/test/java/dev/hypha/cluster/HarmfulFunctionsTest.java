@@ -14,6 +14,7 @@ import dev.hypha.RetryPolicy;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
+import dev.hypha.testkit.internal.Provokes;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class HarmfulFunctionsTest {
     }
 
     @Test
+    @Provokes("OutOfMemoryError")
     void aWorkerGoesOnAfterItsMemoryHasRunOut() throws Exception {
         try (ChildJvm worker = worker().options("-Xmx48m").start();
                 ClusterRuntime other = ClusterRuntime.builder()

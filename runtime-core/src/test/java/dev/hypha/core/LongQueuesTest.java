@@ -8,6 +8,7 @@ import dev.hypha.Call;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.testkit.internal.Provokes;
 import dev.hypha.transport.Endpoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -152,6 +153,7 @@ class LongQueuesTest {
     }
 
     @Test
+    @Provokes({"StackOverflowError", "OutOfMemoryError: for a moment"})
     void timersGoOnAfterErrors() throws InterruptedException {
         CountDownLatch ticks = new CountDownLatch(3);
         CountDownLatch once = new CountDownLatch(2);

@@ -19,6 +19,7 @@ import dev.hypha.codec.ForyCodec;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.testkit.internal.Provokes;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Transport;
 import dev.hypha.transport.TransportOptions;
@@ -72,6 +73,7 @@ final class NodeTest {
     }
 
     @Test
+    @Provokes("OutOfMemoryError: for a moment")
     void addingAPeerAgainConnectsToItIfThereWasNoMemory() throws InterruptedException {
         try (Node late = node("late", false)) {
             Runnable failing = () -> {

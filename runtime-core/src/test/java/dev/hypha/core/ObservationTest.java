@@ -21,6 +21,7 @@ import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.RuntimeListener;
 import dev.hypha.spi.TraceContext;
+import dev.hypha.testkit.internal.Provokes;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportOptions;
 import dev.hypha.transport.Transports;
@@ -227,6 +228,7 @@ class ObservationTest {
     }
 
     @Test
+    @Provokes("a listener of the runtime failed")
     void whatAListenerThrowsHarmsNobody() throws InterruptedException {
         RuntimeListener broken = new RuntimeListener() {
             @Override

@@ -14,6 +14,7 @@ import dev.hypha.Placement;
 import dev.hypha.Strategy;
 import dev.hypha.Taint;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Provokes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -129,6 +130,7 @@ class StrategyTest {
     }
 
     @Test
+    @Provokes("nodes of which name?")
     void customStrategyIsFoundByItsName() throws InterruptedException {
         try (LocalRuntime runtime = client().nodes(3).start()) {
             for (int i = 0; i < 5; i++) {

@@ -2,6 +2,7 @@ package dev.hypha.discovery;
 
 import dev.hypha.discovery.DiscoveryProblem.Kind;
 import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.BugRecord;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.Backoff;
 import java.time.Duration;
@@ -51,6 +52,7 @@ final class Activity {
         } catch (DiscoveryFailedException e) {
             reports.failed(name, e.problem());
         } catch (RuntimeException e) {
+            BugRecord.caught(name, e);
             LOG.debug("{} has failed unexpectedly", name, e);
             reports.failed(
                     name,

@@ -82,9 +82,13 @@ public final class BackgroundLoop implements AutoCloseable {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
+            if (ErrorGuard.isRuntimeClosed(e)) {
+                return AFTER_FAILURE;
+            }
             if (!isClosed) {
                 // The pause comes first, as owners often close what the round uses just before they close the loop.
                 Thread.sleep(AFTER_FAILURE);
+                BugRecord.caught("a round has failed", e);
                 if (loggedFailure != e.getClass()) {
                     loggedFailure = e.getClass();
                     NodeLog.of(BackgroundLoop.class).warn("{} has failed, and tries again", thread.getName(), e);

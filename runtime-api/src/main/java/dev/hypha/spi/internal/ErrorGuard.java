@@ -88,9 +88,13 @@ public final class ErrorGuard {
         long now = System.nanoTime();
         boolean isDue = !failedBefore || now - loggedNanos >= LOG_PAUSE_NANOS;
         try {
+            if (isRuntimeClosed(thrown)) {
+                return;
+            }
             if (isFatal(thrown, now)) {
                 fatal.accept(work, thrown);
             }
+            BugRecord.caught(work, thrown);
             if (isDue) {
                 loggedNanos = now;
                 NodeLog.of(ErrorGuard.class).error("{} has failed, and goes on", work, thrown);
@@ -98,6 +102,13 @@ public final class ErrorGuard {
         } catch (Throwable unloggable) {
             loggedNanos = now - LOG_PAUSE_NANOS; // the next failure tries again
         }
+    }
+
+    /// Whether a runtime has refused a call because its node drains or is closed. That is no failure of background
+    /// work: a node refuses its calls from the start of the drain, and stops the work only at the end.
+    public static boolean isRuntimeClosed(Throwable thrown) {
+        return thrown instanceof RuntimeException
+                && String.valueOf(thrown.getMessage()).startsWith("HYP-RUN-001");
     }
 
     /// Records a failure, and returns whether errors have come for too long.

@@ -25,6 +25,9 @@ import org.slf4j.helpers.FormattingTuple;
 public final class NodeLog extends FormattingLogger {
     private static final long serialVersionUID = 1;
 
+    /// Read with the first logger, so that a JVM that a test has started records its uncaught exceptions from then on.
+    private static final boolean IS_TESTED = BugRecord.IS_ON;
+
     private static final int LINES_MAX = 2_048;
     private static final int CHARS_MAX = 16 * 1024;
     private static final long PATIENCE_MILLIS = 100;
@@ -117,6 +120,11 @@ public final class NodeLog extends FormattingLogger {
         @Nullable Throwable thrown = line.getThrowable();
         String whole = String.valueOf(line.getMessage());
         String text = whole.length() <= CHARS_MAX ? whole : whole.substring(0, CHARS_MAX) + "... (cut)";
+        if (IS_TESTED
+                && level.getSeverity() >= Level.WARNING.getSeverity()
+                && (thrown instanceof RuntimeException || thrown instanceof Error)) {
+            BugRecord.caught(text, thrown);
+        }
         if (TaskBinding.CURRENT.isBound() && Thread.currentThread().isVirtual()) {
             log(level, text, thrown); // a function's thread may wait, and the line belongs to its task
             return;
@@ -160,11 +168,11 @@ public final class NodeLog extends FormattingLogger {
 
     @Override
     public boolean isWarnEnabled() {
-        return target.isWarnEnabled();
+        return IS_TESTED || target.isWarnEnabled();
     }
 
     @Override
     public boolean isErrorEnabled() {
-        return target.isErrorEnabled();
+        return IS_TESTED || target.isErrorEnabled();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Provokes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -21,6 +22,7 @@ class BackgroundLoopTest {
     private final Semaphore begun = new Semaphore(0);
 
     @Test
+    @Provokes({"IllegalStateException: broken", "StackOverflowError"})
     void itGoesOnAfterExceptionsErrorsAndInterruptsAndLogsASeriesOnce() throws InterruptedException {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         PrintStream before = System.err;
@@ -46,6 +48,24 @@ class BackgroundLoopTest {
                         .filter(line -> line.contains("broken"))
                         .count());
         assertTrue(log.toString(UTF_8).contains("sweeper has failed"));
+    }
+
+    /// The build fails this test if the loop or the guard reports the exception.
+    @Test
+    void aNodeThatDrainsIsNoFailure() throws InterruptedException {
+        var refusal = new IllegalStateException("HYP-RUN-001 the runtime of node a is closed");
+
+        new ErrorGuard("the work").failed(refusal);
+        new BackgroundLoop("reporter", () -> {
+                    if (rounds.incrementAndGet() == 1) {
+                        throw refusal;
+                    }
+                    return BackgroundLoop.END;
+                })
+                .start()
+                .join();
+
+        assertEquals(2, rounds.get());
     }
 
     @Test

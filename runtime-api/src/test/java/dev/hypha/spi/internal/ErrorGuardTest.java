@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.testkit.internal.Provokes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class ErrorGuardTest {
     }
 
     @Test
+    @Provokes("NoClassDefFoundError")
     void aLoopBeginsAgainUntilItReturns() {
         AtomicInteger runs = new AtomicInteger();
         ErrorGuard.restarting("the work", () -> {

@@ -36,13 +36,13 @@ class FolderFlushTest {
     @Test
     void aFileSystemThatCannotFlushFoldersCausesNoWarning() {
         Path processes = Path.of("/proc/self");
-        assumeTrue(Files.isDirectory(processes));
+        assumeTrue(Files.isDirectory(processes), "needs the /proc of Linux");
         assertEquals("", logOfFlushing(processes));
     }
 
     @Test
     void anyOtherErrorCausesAWarning() {
-        assumeTrue(File.separatorChar == '/');
+        assumeTrue(File.separatorChar == '/', "needs the folders of Unix");
         String log = logOfFlushing(folder.resolve("missing"));
         assertTrue(log.contains("may be lost if the power fails now"), log);
     }

@@ -24,7 +24,9 @@ class LocalDiskTest {
     @Test
     void aFolderThatWillBeCreatedInATmpfsIsMemory() throws IOException {
         Path mounts = Path.of("/proc/mounts");
-        assumeTrue(Files.exists(mounts) && Files.readString(mounts).contains(" /dev/shm tmpfs "));
+        assumeTrue(
+                Files.exists(mounts) && Files.readString(mounts).contains(" /dev/shm tmpfs "),
+                "needs the /dev/shm of Linux");
 
         assertTrue(LocalDisk.isMemory(Path.of("/dev/shm/not/there")));
     }

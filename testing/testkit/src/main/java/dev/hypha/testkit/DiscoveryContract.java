@@ -12,6 +12,7 @@ import dev.hypha.discovery.Discovery.Candidate;
 import dev.hypha.discovery.Discovery.Listener;
 import dev.hypha.discovery.Discovery.Self;
 import dev.hypha.discovery.DiscoveryProblem;
+import dev.hypha.testkit.internal.Provokes;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -189,6 +190,7 @@ public abstract class DiscoveryContract {
     }
 
     @Test
+    @Provokes("a listener's own bug")
     void aListenerMayCloseAndMayThrow() throws Exception {
         fixture.appear(blue, BOB, AT_BOB);
         CountDownLatch returned = new CountDownLatch(1);

@@ -15,6 +15,7 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.testkit.internal.Provokes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -191,6 +192,7 @@ abstract class ScopedJobsSuite extends ContractSuite {
     }
 
     @Test
+    @Provokes("a listener that fails is called again")
     void aListenerHearsHowFarCallsAre() throws InterruptedException {
         ClusterFixture cluster = cluster(FixtureSpec.of(2));
         Probe probe = Probe.create();

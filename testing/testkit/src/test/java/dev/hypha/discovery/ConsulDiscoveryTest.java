@@ -9,6 +9,7 @@ import dev.hypha.discovery.Discovery.Self;
 import dev.hypha.testkit.DiscoveryContract;
 import dev.hypha.testkit.DiscoveryFixture;
 import dev.hypha.testkit.RecordingListener;
+import dev.hypha.testkit.internal.Provokes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -171,6 +172,7 @@ class ConsulDiscoveryTest extends DiscoveryContract {
 
     /// Here it is one of the application's own code.
     @Test
+    @Provokes("the vault is sealed")
     void anUnexpectedExceptionIsToldAndDoesNotEndTheSearch() throws Exception {
         AtomicBoolean broken = new AtomicBoolean(true);
         server.put("a", "blue", "a", "127.0.0.1", 1);

@@ -1,6 +1,7 @@
 package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
+import dev.hypha.spi.internal.BugRecord;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import hypha.shaded.io.netty.buffer.Unpooled;
@@ -134,12 +135,12 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void execute(Runnable task) {
-        loop.execute(task);
+        loop.execute(BugRecord.watching(task));
     }
 
     @Override
     public void schedule(Runnable task, Duration delay) {
-        var _ = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(BugRecord.watching(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

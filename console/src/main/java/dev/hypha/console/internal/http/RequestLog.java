@@ -3,6 +3,7 @@ package dev.hypha.console.internal.http;
 import com.sun.net.httpserver.HttpExchange;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.User;
+import dev.hypha.spi.internal.BugRecord;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +44,7 @@ final class RequestLog {
     }
 
     void crashed(HttpExchange exchange, RuntimeException bug) {
+        BugRecord.caught("a request to the console", bug);
         LOG.error(line(exchange, "a user", ApiException.Kind.INTERNAL.code()), bug);
     }
 

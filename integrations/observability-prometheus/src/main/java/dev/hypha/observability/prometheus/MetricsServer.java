@@ -3,6 +3,7 @@ package dev.hypha.observability.prometheus;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.hypha.spi.NodeReadings;
+import dev.hypha.spi.internal.BugRecord;
 import dev.hypha.spi.internal.RequestThreads;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
@@ -95,6 +96,7 @@ final class MetricsServer implements AutoCloseable {
         try (RequestThreads.Work _ = RequestThreads.working()) {
             writer.write(body, metrics.scrape());
         } catch (RuntimeException e) {
+            BugRecord.caught("reading the metrics", e);
             LOG.warn("the metrics cannot be read", e);
             send(exchange, FAILED, "text/plain", "the metrics cannot be read\n".getBytes(StandardCharsets.UTF_8));
             return;

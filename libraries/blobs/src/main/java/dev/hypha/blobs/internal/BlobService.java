@@ -111,7 +111,7 @@ public final class BlobService implements NodeService {
             } catch (InterruptedException e) {
                 // The node stops.
             } catch (IllegalStateException e) {
-                if (!String.valueOf(e.getMessage()).startsWith("HYP-RUN-001")) { // it closes before it stops this
+                if (!ErrorGuard.isRuntimeClosed(e)) {
                     throw e;
                 }
             }

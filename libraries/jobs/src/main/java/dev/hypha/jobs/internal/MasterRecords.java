@@ -5,6 +5,7 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import dev.hypha.checkpoint.CheckpointKey;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.spi.internal.BugRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -174,6 +175,7 @@ final class MasterRecords {
             }
             LOG.error("the record of the job {} can never be stored, and is dropped: {}", job, e.getMessage());
         } catch (RuntimeException e) {
+            BugRecord.caught("storing the record of a job", e);
             LOG.error("the record of the job {} can never be stored, and is dropped", job, e);
         }
     }

@@ -10,6 +10,7 @@ import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.testkit.HookedStore;
+import dev.hypha.testkit.internal.Provokes;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -77,6 +78,7 @@ class MasterRecordsTest {
     }
 
     @Test
+    @Provokes("IllegalStateException: a bug")
     void oneRecordThatCannotBeStoredStopsNoOther() {
         MasterRecords records = begin(HookedStore.around(store, (step, arguments) -> {
             if (step.equals("save") && arguments.getFirst().toString().contains("bad")) {

@@ -92,7 +92,8 @@ class FileConfigurationTest {
     void driverThatIsNotRootKeepsOwnerAndModeOrFailsBeforeTheWrite() throws Exception {
         Path setpriv = Path.of("/usr/bin/setpriv");
         assumeTrue(
-                Files.isExecutable(setpriv) && System.getProperty("user.name").equals("root"));
+                Files.isExecutable(setpriv) && System.getProperty("user.name").equals("root"),
+                "needs root and setpriv");
         List<Path> files = List.of(file("shared", 1234, 0660), file("own", 0, 0440), file("closed", 1234, 0644));
         List<String> before = owners(files);
         List<String> command = new ArrayList<>(List.of(

@@ -41,6 +41,9 @@ public final class JvmCommand {
                 .noneMatch(System.getenv()::containsKey)) {
             options.add("-XX:+UseSerialGC");
         }
+        // In Hypha's own build, an exception that the JVM logs fails the test.
+        Optional.ofNullable(System.getProperty("hypha.test.bugs"))
+                .ifPresent(file -> options.add("-Dhypha.test.bugs=" + file));
         return List.copyOf(options);
     }
 

@@ -7,6 +7,7 @@ import dev.hypha.coordination.internal.client.Requester;
 import dev.hypha.coordination.internal.net.Background;
 import dev.hypha.ledger.Ledger;
 import dev.hypha.spi.ServiceMetrics;
+import dev.hypha.spi.internal.BugRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,10 @@ public final class LedgerConnection implements AutoCloseable {
         view = new LedgerView(
                 routes, new CoordinationView(shared, new Requester(routes, TIMEOUT, Optional.empty())), TIMEOUT);
         var _ = ticker.scheduleWithFixedDelay(
-                () -> claims.tick(System.nanoTime()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                BugRecord.watching(() -> claims.tick(System.nanoTime())),
+                TICK_MILLIS,
+                TICK_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     public Ledger ledger() {
