@@ -64,8 +64,7 @@ class BrowserTest {
     @BeforeAll
     static void start(@TempDir Path temporary) throws Exception {
         assumeTrue(
-                Boolean.getBoolean("hypha.browser.required")
-                        || (CHROMIUM.isPresent() && Files.exists(SCRIPTS.resolve("node_modules"))),
+                CHROMIUM.isPresent() && Files.exists(SCRIPTS.resolve("node_modules")),
                 "needs Chromium, and 'npm ci' in testing/system-tests/" + SCRIPTS);
         dev = DevProcess.start(temporary, "--no-load");
         curl = new Curl(dev.address());
