@@ -44,7 +44,13 @@ public final class Windows<W> {
 
     /// A window for each burst of events of a key. It ends when the key has had no event for `gap`.
     public static Windows<Window> sessions(Duration gap) {
-        return new Windows<>(Window.class, new Windowing.Sessions(Plan.millis("the gap of a session", gap, 1)));
+        return new Windows<>(Window.class, new Windowing.Sessions(Plan.millis("the gap of a session", gap, 1), false));
+    }
+
+    /// As [#sessions], but each event behind event time is late, even if it lies in an open session. A job may change
+    /// between the two when it is resumed.
+    public static Windows<Window> strictSessions(Duration gap) {
+        return new Windows<>(Window.class, new Windowing.Sessions(Plan.millis("the gap of a session", gap, 1), true));
     }
 
     /// The weeks of a zone, named by their Monday.

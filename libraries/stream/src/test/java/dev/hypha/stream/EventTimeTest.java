@@ -396,4 +396,25 @@ class EventTimeTest {
             }
         }
     }
+
+    @Test
+    void strictSessionsTakeNoEventBehindEventTime() {
+        StreamProgram program = (in, out) -> in.events("views", View.class)
+                .timedBy(AT, Duration.ZERO)
+                .keyBy(PAGE)
+                .window(Windows.strictSessions(ofSeconds(10)))
+                .lateTo(out.sink("late"))
+                .count("n")
+                .to(out.sink("counts"));
+        try (var job = StreamSimulation.of(program, 1)) {
+            job.partitions("views", 1);
+            List.of(View.of("/a", 1, 20), View.of("/a", 1, 28)).forEach(each -> job.send("views", each));
+            job.run();
+            job.send("views", View.of("/a", 2, 21));
+            job.finish();
+
+            assertEquals(List.of(new Count<>("/a", Window.of(20_000, 38_000), 2)), job.received("counts"));
+            assertEquals(List.of(new Late<>(View.of("/a", 2, 21), Window.of(21_000, 31_000))), job.received("late"));
+        }
+    }
 }

@@ -46,7 +46,7 @@ public record Aggregation(
     public KeyedOperator create(StepContext context) {
         return switch (windows) {
             case Windowing.Grid grid -> new WindowOperator(context, this, grid);
-            case Windowing.Sessions(long gap) -> new SessionOperator(context, this, gap);
+            case Windowing.Sessions sessions -> new SessionOperator(context, this, sessions);
         };
     }
 

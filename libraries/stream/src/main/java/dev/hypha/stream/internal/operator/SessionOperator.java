@@ -8,10 +8,13 @@ import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.Bytes;
 import dev.hypha.stream.internal.data.KeyBytes;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Aggregates sessions. Workers send parts of them, and the owner of a key merges those that overlap.
 final class SessionOperator extends KeyedOperator implements RecentSessions.Store {
@@ -28,6 +31,7 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
     /// The bounds of a stored session.
     private record Span(long start, long end) {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(SessionOperator.class);
     private static final int LATEST_MAX = 1 << 16;
 
     private final Aggregation aggregation;
@@ -44,13 +48,15 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
     /// Whether results are left for the next round, which then has no mail although the job is not at rest.
     private boolean isFiring;
 
-    SessionOperator(StepContext context, Aggregation aggregation, long gap) {
+    private boolean hasWarned;
+
+    SessionOperator(StepContext context, Aggregation aggregation, Windowing.Sessions sessions) {
         super(context);
         this.aggregation = aggregation;
-        this.gap = gap;
+        this.gap = sessions.gap();
         this.cells = aggregation.cells().get();
         this.timers = new Timers(context);
-        this.parts = new SessionParts(context, aggregation, gap);
+        this.parts = new SessionParts(context, aggregation, sessions);
         this.recent = new RecentSessions(aggregation.cells().get(), this);
     }
 
@@ -93,6 +99,13 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
                 .filter(session -> session.start <= time && session.end > eventTime())
                 .isPresent()) {
             add(key, time, time + gap, accumulator);
+            if (!hasWarned && (aggregation.keptEvents().isPresent() || aggregation.failsOnLate())) {
+                hasWarned = true;
+                LOG.warn(
+                        "an event of {} is behind event time, but lies in an open session of the {}, and counts there; to treat such events as late, use Windows.strictSessions",
+                        Instant.ofEpochMilli(time),
+                        context.label());
+            }
         } else {
             Object kept = aggregation
                     .keptEvents()

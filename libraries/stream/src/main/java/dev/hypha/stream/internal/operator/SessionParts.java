@@ -30,6 +30,7 @@ final class SessionParts {
     private final StepContext context;
     private final KeySelector selector;
     private final long gap;
+    private final boolean isStrict;
     private final Keys keys;
     private final Keys.Index index = new Keys.Index();
     private final Cells cells;
@@ -47,10 +48,11 @@ final class SessionParts {
     private long[] ends = {};
     private int parts;
 
-    SessionParts(StepContext context, Aggregation aggregation, long gap) {
+    SessionParts(StepContext context, Aggregation aggregation, Windowing.Sessions sessions) {
         this.context = context;
         this.selector = aggregation.key();
-        this.gap = gap;
+        this.gap = sessions.gap();
+        this.isStrict = sessions.isStrict();
         this.aggregation = aggregation;
         this.keys = selector.table();
         this.cells = aggregation.cells().get();
@@ -82,7 +84,7 @@ final class SessionParts {
     }
 
     private int addBehind(int key, Object event, long time, long eventTime) {
-        if (context.hasOldWorkers() || context.defaults() == StreamDefaults.SECOND_RELEASE) {
+        if (isStrict || context.hasOldWorkers() || context.defaults() == StreamDefaults.SECOND_RELEASE) {
             aggregation.late(event, time, Window.of(time, time + gap), eventTime, context);
         } else {
             behind.add(new Behind(

@@ -16,7 +16,9 @@ public sealed interface Windowing {
     String text();
 
     /// Windows that end after a gap between events.
-    record Sessions(long gap) implements Windowing {
+    ///
+    /// @param isStrict whether an event behind event time is late even within an open session
+    record Sessions(long gap, boolean isStrict) implements Windowing {
         @Override
         public String text() {
             return "sessions with a gap of " + Duration.ofMillis(gap);
