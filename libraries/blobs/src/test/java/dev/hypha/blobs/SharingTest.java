@@ -200,16 +200,22 @@ class SharingTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aClosedFileIsUnmappedWithoutACollection() throws Exception {
+    void aClosedFileIsUnmappedUnlessAFunctionKeepsItsSegment() throws Exception {
         Path maps = Path.of("/proc/self/maps");
         try (Nodes nodes = Nodes.start(1, folder, "")) {
-            try (Share<MemorySegment> file = nodes.sharing().file(Files.writeString(folder.resolve("model"), "abc"))) {
-                assertEquals(3, nodes.run("node-1", ShopCalls.keep(file.ref())));
-                assertTrue(Files.readString(maps).contains(folder.toRealPath().toString()));
+            String ours = folder.toRealPath().toString();
+            Callable<Long> mappings = () -> Files.readAllLines(maps).stream()
+                    .filter(line -> line.contains(ours))
+                    .count();
+            for (String content : List.of("abc", "def")) { // the second replaces the first in the function's field
+                try (Share<MemorySegment> file =
+                        nodes.sharing().file(Files.writeString(folder.resolve("model"), content))) {
+                    assertEquals(3, nodes.run("node-1", ShopCalls.keep(file.ref())));
+                }
             }
-            Await.until(
-                    () -> !Files.readString(maps).contains(folder.toRealPath().toString()));
-            assertFalse(Shop.KEPT.get().scope().isAlive());
+            Await.until(() ->
+                    mappings.call() == 1 && nodes.sharing().list().copies().isEmpty());
+            assertEquals('d', Shop.KEPT.get().asByteBuffer().get(0));
         }
     }
 }

@@ -37,6 +37,11 @@ final class BlobFiles {
         return folder.path();
     }
 
+    /// The room on the disk.
+    long freeBytes() {
+        return parent.toFile().getUsableSpace();
+    }
+
     /// Creates an empty file that [#add] can turn into a blob.
     Path newDraft() throws IOException {
         return Files.createTempFile(folder(), "draft-", "");

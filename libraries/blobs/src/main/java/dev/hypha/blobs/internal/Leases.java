@@ -76,6 +76,9 @@ final class Leases {
             checkQuota(key, owner);
         }
         makeRoom(key, isKept ? now() - IN_USE.toMillis() : Long.MAX_VALUE);
+        // The tenth beyond the limit spares a node that is always full a collection for each file.
+        long allowed = Math.max(diskBytes - used, diskBytes / 10);
+        ClosedFiles.makeRoom(cost(key), () -> Math.min(allowed, files.freeBytes()));
         try {
             DraftValue draft =
                     new DraftValue(key, owner, isKept, new Draft(files.newDraft(), key.bytes(), key.digest()));

@@ -1,0 +1,27 @@
+package dev.hypha.core.internal.bridge;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.util.List;
+
+/// How full the heap of this JVM is, without the young objects, most of which are garbage.
+public final class Heap {
+    /// Pools of young objects have no thresholds.
+    private static final List<MemoryPoolMXBean> OLD = ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+            .toList();
+
+    private Heap() {}
+
+    /// The bytes of old objects. Garbage among them counts, because the collection that would tell them apart may come
+    /// only when the heap is full.
+    public static long oldBytes() {
+        return OLD.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
+    }
+
+    /// Whether old objects take more than half of the heap.
+    public static boolean isShort() {
+        return oldBytes() > Runtime.getRuntime().maxMemory() / 2;
+    }
+}
