@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.spi.internal.NodeLog;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Records calls in the JDK's flight recorder while a recording wants them. Otherwise it costs nothing, because the
@@ -10,6 +12,8 @@ final class CallRecorder {
     /// False on images of the JDK that are linked without the flight recorder.
     private static final boolean PRESENT =
             ModuleLayer.boot().findModule("jdk.jfr").isPresent();
+
+    private static final AtomicBoolean NOTED = new AtomicBoolean();
 
     private CallRecorder() {}
 
@@ -30,6 +34,10 @@ final class CallRecorder {
         boolean isWanted = isOn();
         if (isWanted) {
             event.begin();
+        } else if (!NOTED.get() && !NOTED.getAndSet(true)) {
+            NodeLog.of(CallRecorder.class)
+                    .info(
+                            "the flight recording has only slow calls, as dev.hypha.SlowCall; for all calls, start it with +dev.hypha.Call#enabled=true");
         }
         slow.begin();
         String outcome = execution.runFunction();
