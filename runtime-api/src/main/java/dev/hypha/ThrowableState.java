@@ -69,7 +69,8 @@ final class ThrowableState {
     /// @throws IllegalArgumentException if a part of the state is missing
     static Throwable create(Class<?> type, ThrowableData data) throws ReflectiveOperationException {
         if (hasState(type) && !VERSION.equals(data.fields().get(SENT))) {
-            throw new IllegalArgumentException("its node has not sent its fields; upgrade that node");
+            throw new IllegalArgumentException(
+                    "its node has not sent its fields; upgrade that node, or for a durable call turn on durable.store-exception-fields");
         }
         FieldTexts texts = new FieldTexts(data.fields());
         @Nullable

@@ -60,7 +60,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
 
     /// Ends the call only when its function has stopped, because the next call of its key may start then.
     @Override
-    void expire() {
+    public void expire() {
         if (target() instanceof LocalExecution here) {
             here.expire();
         } else {
@@ -73,6 +73,14 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         if (target() instanceof LocalExecution here) {
             boolean unusedFirst = here.move();
         }
+    }
+
+    @Override
+    public void unload() {
+        if (target() instanceof LocalExecution here) {
+            List<Runnable> unusedListeners = here.family().takeListeners();
+        }
+        move();
     }
 
     @Override

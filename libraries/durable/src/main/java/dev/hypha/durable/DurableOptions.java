@@ -125,6 +125,23 @@ public final class DurableOptions {
         return with("durable.retention", retention);
     }
 
+    /// The same options with `durable.strict-signals`: a signal with a field that looks misspelt blocks its call
+    /// until it is sent again.
+    ///
+    /// @return the new options
+    public DurableOptions strictSignals() {
+        return with("durable.strict-signals", true);
+    }
+
+    /// The same options with `durable.store-exception-fields`.
+    ///
+    /// @param store false keeps the fields of exceptions out of the store; `joinRethrowing` then cannot throw an
+    ///     exception that has fields
+    /// @return the new options
+    public DurableOptions storeExceptionFields(boolean store) {
+        return with("durable.store-exception-fields", store);
+    }
+
     private DurableOptions with(String key, Object value) {
         Map<String, String> changed = new HashMap<>(settings);
         changed.put(key, value.toString());

@@ -134,7 +134,11 @@ class GuideTest {
             for (CallStatus call :
                     operator.list(CallQuery.ALL.in(CallState.FAILED)).calls()) {
                 System.out.println(call.id() + ": " + call.reason());
-                operator.retry(call.id());
+                try {
+                    operator.retry(call.id());
+                } catch (DurableException refused) { // such as HYP-DUR-022: look at it, and decide on forceRetry
+                    System.out.println(refused.getMessage());
+                }
             }
             assertNull(reminder.join());
         }

@@ -25,8 +25,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Parents that wait outside memory, waits for several things, and times that change.
 @Timeout(180)
@@ -47,6 +45,30 @@ class LongWaitsTest extends WithWorkers {
         assertEquals("now", join("p1"));
         assertEquals(6, scripts.starts("parent"));
         assertEquals(4, durable.operator().counts().calls().get(CallState.WAITING));
+    }
+
+    @Test
+    void aParentThatReadsMoreThanTheBudgetRunsOnceAndLeavesOthersInMemory() throws Exception {
+        waitingBytes = 1_000_000;
+        start();
+        submitParent("neighbour", () -> signal("go"));
+        awaitReason("neighbour", "'go'");
+
+        Submitted<String> pages = submitParent("import", () -> {
+            int bytes = 0;
+            for (int i = 0; i < 30; i++) {
+                bytes += Durable.current()
+                        .step("page " + i, ScriptsCalls.fill(20_000))
+                        .join()
+                        .length;
+            }
+            return bytes + " bytes";
+        });
+
+        assertEquals("600000 bytes", pages.join());
+        durable.signal("neighbour", "go", "now");
+        assertEquals("now", join("neighbour"));
+        assertEquals(List.of("neighbour", "import"), scripts.starts());
     }
 
     @Test
@@ -99,10 +121,8 @@ class LongWaitsTest extends WithWorkers {
         assertInstanceOf(Failure.TimedOut.class, failureOf("within"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {0, Long.MAX_VALUE})
-    void partPaymentsArriveOnceAndInOrderUntilTheOrderIsWithdrawn(long budget) throws Exception {
-        waitingBytes = budget;
+    @Test
+    void partPaymentsArriveOnceAndInOrderUntilTheOrderIsWithdrawn() throws Exception {
         start();
         Event payment = Event.message("payment");
         submitParent("order", () -> {

@@ -91,4 +91,28 @@ class OnPostgresTest {
             return TestDatabase.postgres();
         }
     }
+
+    @Nested
+    class ParkedStoppedWaits extends StoppedWaitsTest {
+        ParkedStoppedWaits() {
+            waitingBytes = 0;
+        }
+
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
+
+    @Nested
+    class ParkedStoredFailures extends StoredFailuresTest {
+        ParkedStoredFailures() {
+            waitingBytes = 0;
+        }
+
+        @Override
+        TestDatabase newDatabase() throws Exception {
+            return TestDatabase.postgres();
+        }
+    }
 }

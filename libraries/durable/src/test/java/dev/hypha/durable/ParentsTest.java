@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,15 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class ParentsTest extends WithWorkers {
     record Approval(String by, Instant at) {}
+
+    /// Parked parents start more often, but their steps do not.
+    private void assertStarts(String... expected) {
+        Predicate<String> counts =
+                name -> waitingBytes > 0 || !List.of("parent", "middle").contains(name);
+        assertEquals(
+                Stream.of(expected).filter(counts).toList(),
+                scripts.starts().stream().filter(counts).toList());
+    }
 
     @Test
     void stepsMatchByNameAfterTheCodeHasChanged() throws Exception {
@@ -43,7 +53,7 @@ class ParentsTest extends WithWorkers {
         crashAndRestart();
 
         assertEquals("new done, b done, a done", join("id"));
-        assertEquals(List.of("parent", "a", "b", "parent", "new"), scripts.starts());
+        assertStarts("parent", "a", "b", "parent", "new");
         List<DurableOperator.Step> steps = describe("id").steps();
         assertEquals(
                 List.of("a", "b", "new"),
@@ -118,7 +128,7 @@ class ParentsTest extends WithWorkers {
         crashAndRestart();
 
         Await.until(() -> database.count("$outcomes WHERE state = 'CANCELLED'") == 4);
-        assertEquals(List.of("parent", "middle", "leaf"), scripts.starts());
+        assertStarts("parent", "middle", "leaf");
     }
 
     @Test

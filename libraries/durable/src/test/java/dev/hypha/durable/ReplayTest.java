@@ -40,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplayTest extends WithWorkers {
     record Decision(boolean approved, Set<Month> months) {}
 
+    record Approval(boolean approved, String approvedBy) {}
+
     @Test
     void handlesAndRequestsAnswerAsInTheFirstRun() throws Exception {
         start();
@@ -152,7 +154,8 @@ class ReplayTest extends WithWorkers {
 
     @ParameterizedTest
     @CsvSource({"approved, true", "aproved, false"})
-    void aMisspeltSignalWaitsUntilItIsCorrectedOrConfirmed(String field, boolean read) throws Exception {
+    void aStrictSignalThatIsMisspeltWaitsUntilItIsCorrectedOrConfirmed(String field, boolean read) throws Exception {
+        settings = DurableOptions::strictSignals;
         start();
         submitParent(
                 "parent",
@@ -165,6 +168,28 @@ class ReplayTest extends WithWorkers {
         awaitReason("parent", "'aproved' instead of 'approved'");
         assertTrue(durable.operator().signal("parent", "go", json.formatted(field)));
         assertEquals("Decision[approved=" + read + ", months=[MAY, APRIL, JUNE, MARCH]]", join("parent"));
+    }
+
+    @Test
+    void aSignalOrMessageWithASimilarFieldCountsWithAWarning() throws Exception {
+        try (Warnings log = new Warnings()) {
+            start();
+            submitParent(
+                    "parent",
+                    () -> Durable.current()
+                                    .await("go", Approval.class, FOR_EVER)
+                                    .orElseThrow() + " "
+                            + Durable.current()
+                                    .receive("next", "more", Approval.class, FOR_EVER)
+                                    .orElseThrow()
+                                    .approved());
+            String json = "{\"approved\": true, \"approvedAt\": \"noon\"}";
+            durable.operator().signal("parent", "go", json);
+            durable.operator().send("parent", "more", "1", json);
+
+            assertEquals("Approval[approved=true, approvedBy=null] true", join("parent"));
+            log.await("the signal 'next', which has the field 'approvedAt' instead of 'approvedBy'");
+        }
     }
 
     @Test

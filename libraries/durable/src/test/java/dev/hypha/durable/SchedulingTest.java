@@ -3,7 +3,6 @@ package dev.hypha.durable;
 import static dev.hypha.durable.DemandingCalls.huge;
 import static dev.hypha.durable.ScriptsCalls.once;
 import static dev.hypha.durable.ScriptsCalls.repeatable;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -11,8 +10,6 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.TaskContext;
 import dev.hypha.testkit.internal.Await;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -136,14 +133,9 @@ class SchedulingTest extends WithWorkers {
                 () -> Durable.current()
                         .step("step", once("step").memory("60MB"))
                         .join());
-        PrintStream before = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
+        try (Warnings log = new Warnings()) {
             durable.submit("parent", repeatable("parent").memory("60MB"));
-            Await.until(() -> log.toString(UTF_8).contains("HYP-PLACE-004 node small: the step test.once needs 60 MB"));
-        } finally {
-            System.setErr(before);
+            log.await("HYP-PLACE-004 node small: the step test.once needs 60 MB");
         }
     }
 

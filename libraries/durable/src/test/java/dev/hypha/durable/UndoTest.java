@@ -35,10 +35,8 @@ class UndoTest extends WithWorkers {
         return scripts.starts().stream().filter(each -> !each.equals("sale")).toList();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {0, Long.MAX_VALUE})
-    void compensationsRunAfterACancelAndNotAtADeployment(long budget) throws Exception {
-        waitingBytes = budget;
+    @Test
+    void compensationsRunAfterACancelAndNotAtADeployment() throws Exception {
         start();
         submitParent("sale", UndoTest::sale);
         awaitReason("sale", "'packed'");
@@ -107,8 +105,7 @@ class UndoTest extends WithWorkers {
     }
 
     @Test
-    void aParentOutsideMemoryGetsTheInterruptOfItsCancel() throws Exception {
-        waitingBytes = 0;
+    void aCancelledParentMaySubmitItsCleanup() throws Exception {
         start();
         submitParent("sale", () -> {
             step("charge");
@@ -119,8 +116,7 @@ class UndoTest extends WithWorkers {
                 throw e;
             }
         });
-        awaitReason("sale", "'packed'");
-        awaitParked(1);
+        awaitRest("sale", "'packed'");
         assertEquals(List.of("charge"), effects());
         durable.cancel("sale");
         awaitState("sale", CallState.CANCELLED);

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.function.Executable;
@@ -47,6 +48,7 @@ abstract class WithWorkers {
     LocalRuntime runtime;
     Durable durable;
     long waitingBytes = Long.MAX_VALUE;
+    UnaryOperator<DurableOptions> settings = given -> given;
 
     TestDatabase newDatabase() throws Exception {
         return TestDatabase.sqlite(folder.resolve("calls.db"));
@@ -82,7 +84,10 @@ abstract class WithWorkers {
         started.add(runtime);
         durable = Durable.start(
                 runtime,
-                options().waitingBytes(waitingBytes).concurrency(concurrency).lease(ofHours(1)));
+                settings.apply(options())
+                        .waitingBytes(waitingBytes)
+                        .concurrency(concurrency)
+                        .lease(ofHours(1)));
     }
 
     DurableOptions options() {
@@ -126,6 +131,13 @@ abstract class WithWorkers {
 
     void awaitParked(int count) {
         Await.until(() -> database.count("$queue WHERE state = 'ready' AND waiting IS NOT NULL") == count);
+    }
+
+    /// Waits until a parent is in a wait, and has left memory if it must.
+    void awaitRest(String id, String reason) {
+        awaitReason(id, reason);
+        Await.until(() -> waitingBytes > 0
+                || database.count("$queue JOIN $calls USING (seq) WHERE state = 'ready' AND id = '" + id + "'") == 1);
     }
 
     /// Writes the store as a script, as a crash leaves it.

@@ -1,5 +1,6 @@
 package dev.hypha.spring.internal;
 
+import dev.hypha.Cancellation;
 import dev.hypha.TaskContext;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,21 +14,27 @@ final class RunningCommits {
     private static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
     private final Set<Object> transactions = new HashSet<>();
+    private final Cancellation cancellation = TaskContext.current().cancellation();
     private boolean stopping;
 
     private RunningCommits() {}
 
     static RunningCommits ofCurrentCall() {
         RunningCommits commits = new RunningCommits();
-        TaskContext.current().cancellation().onRequest(commits::stopAndWait);
+        commits.cancellation.onRequest(commits::stopAndWait);
         return commits;
     }
 
     /// Records the start of a commit.
     ///
     /// @return false if the interrupt may already be on its way
-    synchronized boolean begin(Object transaction) {
-        return !stopping && transactions.add(transaction);
+    boolean begin(Object transaction) {
+        if (cancellation.isRequested()) { // a durable call that is unloaded runs no listener
+            return false;
+        }
+        synchronized (this) {
+            return !stopping && transactions.add(transaction);
+        }
     }
 
     synchronized void end(Object transaction) {

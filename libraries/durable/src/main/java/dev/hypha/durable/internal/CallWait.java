@@ -97,6 +97,7 @@ record CallWait(Requester requester, long seq, String id) {
     /// Waits in a parent, which gets the same answer in each run.
     Optional<Queries.Ending> awaitIn(Parent parent, boolean isStep, Optional<Duration> timeout)
             throws InterruptedException {
+        // The name of the stored answer is a hash of this text, so it is part of the format.
         String subject = (timeout.isPresent() ? "the timed wait for '" : "the wait for '") + id + "'";
         parent.begin(subject);
         if (isStep && timeout.isEmpty()) {
@@ -107,7 +108,14 @@ record CallWait(Requester requester, long seq, String id) {
         Queries.Ending ending =
                 known.isPresent() ? known.get().orThrow(Queries.Ending.class) : awaitAnew(parent, question, timeout);
         if (known.isEmpty()) {
-            parent.journal().keep(question, Answer.of(isStep && ending.ended() ? STEP_ENDED : ending));
+            parent.journal()
+                    .keep(
+                            question,
+                            Answer.of(isStep && ending.ended() ? STEP_ENDED : ending),
+                            ending.result().isEmpty());
+        }
+        if (!isStep && ending.failure().isPresent()) {
+            parent.journal().answeredFailure(seq, question, known.orElseGet(() -> Answer.of(ending)));
         }
         return Optional.of(ending.equals(STEP_ENDED) ? awaitAnew(parent, "", Optional.empty()) : ending)
                 .filter(Queries.Ending::ended);
@@ -115,6 +123,10 @@ record CallWait(Requester requester, long seq, String id) {
 
     private Queries.Ending awaitAnew(Parent parent, String question, Optional<Duration> timeout)
             throws InterruptedException {
+        boolean mayWait = timeout.map(Duration::isPositive).orElse(true);
+        if (mayWait) {
+            parent.enterWait(reason());
+        }
         try (var _ = requester.service().watches().open(seq, parent.run()::notice)) {
             while (true) {
                 long seen = parent.run().notices();
@@ -122,7 +134,7 @@ record CallWait(Requester requester, long seq, String id) {
                 ending = ending.ended()
                         ? ending
                         : cancelledInTransaction(timeout.isEmpty()).orElse(NOT_ENDED);
-                if (ending.ended() || timeout.filter(it -> !it.isPositive()).isPresent()) {
+                if (ending.ended() || !mayWait) {
                     return ending;
                 }
                 long until = Millis.MAX;
@@ -133,6 +145,7 @@ record CallWait(Requester requester, long seq, String id) {
                     }
                     until = deadline.expires();
                 }
+                parent.journal().storeForAttempt();
                 parent.await(reason(), Wake.of(until, List.of(), List.of(), List.of(seq)), seen);
             }
         }

@@ -47,6 +47,16 @@ public final class DurableLibrary implements Library {
             "How long a worker may be silent before others take over its calls.");
     static final DeclaredKey RETENTION = new DeclaredKey(
             "durable.retention", Kind.DURATION, "7d", "How long calls stay that have succeeded or were cancelled.");
+    static final DeclaredKey STRICT_SIGNALS = new DeclaredKey(
+            "durable.strict-signals",
+            Kind.FLAG,
+            "false",
+            "Whether a signal with a field that looks misspelt blocks its call, instead of a warning.");
+    static final DeclaredKey STORE_EXCEPTION_FIELDS = new DeclaredKey(
+            "durable.store-exception-fields",
+            Kind.FLAG,
+            "",
+            "Whether a failure is stored with the fields of its exception; by default it is, with a warning.");
 
     private static final Pattern SECRETS =
             Pattern.compile("[?&](user|password|sslpassword)=|//[^/]*@", Pattern.CASE_INSENSITIVE);
@@ -71,7 +81,9 @@ public final class DurableLibrary implements Library {
                 FIT_TO_POOL,
                 WAITING_BYTES,
                 LEASE,
-                RETENTION);
+                RETENTION,
+                STRICT_SIGNALS,
+                STORE_EXCEPTION_FIELDS);
     }
 
     @Override

@@ -157,7 +157,10 @@ public final class DurableService implements NodeService, WorkerContext.Cluster 
                         .map(Long::valueOf)
                         .orElse(Runtime.getRuntime().maxMemory() / 4),
                 Durations.parse(setting(DurableLibrary.LEASE)),
-                Durations.parse(setting(DurableLibrary.RETENTION))));
+                Durations.parse(setting(DurableLibrary.RETENTION)),
+                Boolean.parseBoolean(setting(DurableLibrary.STRICT_SIGNALS)),
+                Optional.ofNullable(settings.get(DurableLibrary.STORE_EXCEPTION_FIELDS.text()))
+                        .map(Boolean::valueOf)));
         worker = Optional.of(started);
         started.start(node.metrics());
     }

@@ -58,7 +58,7 @@ final class StoredCall<R> implements Submitted<R> {
         }
         Parent parent = current.get();
         Optional<Queries.Ending> ending = end.awaitIn(parent, current.equals(stepOf), timeout);
-        ending.flatMap(Queries.Ending::result).ifPresent(result -> parent.holds(result.size()));
+        ending.flatMap(Queries.Ending::result).ifPresent(result -> parent.hasRead(result.size()));
         Optional<Outcome<R>> outcome;
         try {
             outcome = ending.map(this::outcomeOf);
@@ -68,8 +68,13 @@ final class StoredCall<R> implements Submitted<R> {
             }
             throw parent.block(String.valueOf(e.getMessage()));
         }
-        if (outcome.orElse(null) instanceof Outcome.Failed<R> failed && failed.failure() instanceof Failure.Cancelled) {
-            parent.throwIfCancelled();
+        if (outcome.orElse(null) instanceof Outcome.Failed<R> failed) {
+            if (!current.equals(stepOf)) {
+                parent.journal().sawCallFail(end.seq(), failed);
+            }
+            if (failed.failure() instanceof Failure.Cancelled) {
+                parent.throwIfCancelled();
+            }
         }
         parent.done();
         return outcome;

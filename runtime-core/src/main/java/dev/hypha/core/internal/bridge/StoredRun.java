@@ -27,13 +27,19 @@ public interface StoredRun {
     /// Receives the outcome, once. Must not block.
     void ended(Outcome<?> outcome);
 
-    /// Stops a run. Both methods return at once, and do nothing if it has ended.
+    /// Stops a run. Its methods return at once, and do nothing if it has ended.
     interface Control {
         /// Asks the function to stop, because its call is cancelled.
         void cancel();
 
         /// Asks the function to stop, because its call continues elsewhere.
         void move();
+
+        /// Like [#move], but the actions of `Cancellation.onRequest` do not run, because the call only leaves memory.
+        void unload();
+
+        /// Asks the function to stop, because the deadline of its call has passed.
+        void expire();
 
         /// Whether calls that the function has spawned have not ended.
         boolean hasSpawned();

@@ -47,6 +47,18 @@ public record StoredFailure(
                     data.fields());
         }
 
+        Thrown withoutFields() {
+            return new Thrown(
+                    type,
+                    message,
+                    superclasses,
+                    givenUp,
+                    frames,
+                    cause.map(Thrown::withoutFields),
+                    suppressed.stream().map(Thrown::withoutFields).toList(),
+                    null);
+        }
+
         ThrowableData data() {
             return new ThrowableData(
                             type,
@@ -69,6 +81,13 @@ public record StoredFailure(
         StackTraceElement element() {
             return new StackTraceElement(type, method, file, line);
         }
+    }
+
+    /// Removes the fields of an exception, of its causes and of those that it has suppressed.
+    public static Failure withoutFields(Failure failure) {
+        return failure instanceof Failure.Threw(var thrown, var node)
+                ? new Failure.Threw(Thrown.of(thrown).withoutFields().data(), node)
+                : failure;
     }
 
     public static String write(Failure failure) {

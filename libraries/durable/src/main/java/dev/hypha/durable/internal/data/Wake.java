@@ -1,6 +1,7 @@
 package dev.hypha.durable.internal.data;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,6 +23,7 @@ public record Wake(
         List<Long> calls,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean blocked) {
     private static final int FORMAT = 1;
+    private static final String UNTIL = " until ";
 
     public Wake {
         signals = Objects.requireNonNullElse(signals, List.of());
@@ -49,7 +51,22 @@ public record Wake(
     ///
     /// @param reason continues "it", such as `sleeps in 'cooling-off'`
     public String write(String reason) {
-        return reason.replaceAll("[\\p{Cc}\\p{Cs}]", " ") + "\n" + Json.write(this);
+        return oneLine(reason) + "\n" + Json.write(this);
+    }
+
+    private static String oneLine(String reason) {
+        return reason.replaceAll("[\\p{Cc}\\p{Cs}]", " ");
+    }
+
+    /// Adds the end of a wait to its reason.
+    public static String withEnd(String reason, long expires) {
+        return reason + UNTIL + Instant.ofEpochMilli(expires);
+    }
+
+    /// Whether a column has a reason, with any end. A cancelled parent finds its wait by this, so the reasons are part
+    /// of the format.
+    public static boolean hasReason(String waiting, String reason) {
+        return (reasonIn(waiting) + UNTIL).startsWith(oneLine(reason) + UNTIL);
     }
 
     /// Without conditions that this release can read, the call must run at once to find out.

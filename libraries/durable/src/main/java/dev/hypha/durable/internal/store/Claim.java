@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param callers the column as it is stored
 /// @param trace the column as it is stored
 /// @param due when it was first due
+/// @param waiting the column of `Wake`, if the call was parked
 public record Claim(
         RunId run,
         String id,
@@ -24,6 +25,7 @@ public record Claim(
         String callers,
         String trace,
         long due,
+        Optional<String> waiting,
         boolean cancelledWhileParked) {
 
     static Claim read(ResultSet row) throws SQLException {
@@ -38,6 +40,7 @@ public record Claim(
                 Sql.text(row, "callers"),
                 Sql.text(row, "trace"),
                 row.getLong("due"),
+                Sql.optional(row, "waiting"),
                 (row.getInt("cancel") & LiveRow.WHILE_PARKED) != 0);
     }
 

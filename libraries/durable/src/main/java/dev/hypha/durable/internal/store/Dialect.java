@@ -36,9 +36,7 @@ abstract class Dialect {
     /// Needs the condition of a [Claims.Wish]. Parameters: lease, node, repeatable.
     static final String CLAIM = """
             UPDATE $queue SET state = 'running', owner = ?, node = ?, repeatable = ?, token = {next token},
-                runs = runs + 1,
-                waiting = NULL
-            WHERE
+                runs = runs + 1
             """;
 
     /// The columns of [Claim#read], from a claimed row `q`.

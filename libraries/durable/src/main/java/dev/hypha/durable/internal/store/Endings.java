@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.durable.CallState;
 import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.data.Wake;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -160,6 +161,16 @@ final class Endings {
                 .forEach(row -> waiting.apply(row).ifPresent(text -> plain.put(row.seq(), text)));
         madeWork |= Parking.park(sql, plain);
         return plain.keySet();
+    }
+
+    /// Lets a parent run once more that left memory before its worker had heard of its cancel.
+    void parkCancelled(LiveRow row, String waiting) throws SQLException {
+        if (!row.repeatable() || (row.cancel() & LiveRow.WHILE_PARKED) != 0) {
+            handBack(row, true);
+            return;
+        }
+        madeWork |= Parking.park(sql, Map.of(row.seq(), Wake.reasonIn(waiting)));
+        sql.update("UPDATE $queue SET cancel = ? WHERE seq = ?", row.cancel() | LiveRow.WHILE_PARKED, row.seq());
     }
 
     void block(LiveRow row, Failure why) throws SQLException {

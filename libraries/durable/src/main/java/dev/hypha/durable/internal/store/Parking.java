@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,6 +72,13 @@ public final class Parking {
                 WHERE seq {in} AND crashes > 0
                 """, now, Endings.CRASHES_ALONE, now, now, Sql.array(wakes.keySet()));
         return !due.isEmpty();
+    }
+
+    /// Undoes the claim's reset of `waiting` for a parent that was handed back before it ran.
+    static void restore(Sql sql, long seq, Optional<String> waiting) throws SQLException {
+        if (waiting.isPresent()) {
+            sql.update("UPDATE $queue SET waiting = ? WHERE seq = ? AND state = 'ready'", waiting, seq);
+        }
     }
 
     /// Lets the awaited calls leave notices when they end. Their locks keep them from ending meanwhile.

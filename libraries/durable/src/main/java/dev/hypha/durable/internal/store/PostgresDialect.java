@@ -91,17 +91,20 @@ final class PostgresDialect extends Dialect {
                 .findFirst();
     }
 
+    /// The last subquery reads the row as it was before the statement.
     @Override
     List<Claim> claim(Sql sql, Claims.Wish wish) throws SQLException {
         return sql.query(
-                "WITH q AS (" + CLAIM + wish.condition() + """
-                     RETURNING seq, token, attempt, lane, checkpoint, cancel, period, due),
+                "WITH q AS (" + CLAIM + ", waiting = NULL WHERE " + wish.condition() + """
+                     RETURNING seq, token, attempt, lane, checkpoint, cancel, period, due, runs),
                     counted AS (INSERT INTO $starts (lane, expires) SELECT lane, {now} + period FROM q WHERE period > 0)
-                    SELECT
+                    SELECT CASE WHEN q.runs > 1 THEN (SELECT waiting FROM $queue WHERE seq = q.seq) END AS waiting,
                     """ + CLAIMED + """
                     FROM q LEFT JOIN LATERAL (SELECT * FROM $calls WHERE seq = q.seq LIMIT 1) c ON true
                     ORDER BY q.due, q.seq
-                    """, Claim::read, wish.parameters());
+                    """,
+                Claim::read,
+                wish.parameters());
     }
 
     @Override

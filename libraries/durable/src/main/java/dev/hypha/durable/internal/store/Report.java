@@ -2,6 +2,7 @@ package dev.hypha.durable.internal.store;
 
 import dev.hypha.Failure;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// How a run has ended, as its worker reports it.
@@ -22,7 +23,12 @@ public sealed interface Report {
     /// The same attempt is for another run to make.
     ///
     /// @param started false if the function certainly has not run
-    record HandedBack(RunId run, boolean started) implements Report {}
+    /// @param waiting where a parent is still parked, because this run has not started
+    record HandedBack(RunId run, boolean started, Optional<String> waiting) implements Report {
+        public HandedBack(RunId run, boolean started) {
+            this(run, started, Optional.empty());
+        }
+    }
 
     /// The parent has left memory while it waited.
     ///

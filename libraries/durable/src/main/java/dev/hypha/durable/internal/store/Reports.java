@@ -117,8 +117,11 @@ public final class Reports {
                     case Report.Succeeded it -> endings.succeed(row, it.result());
                     case Report.Failed it -> endings.fail(row, it.failure(), it.cause());
                     case Report.Retried it -> endings.retry(row, it.failure(), it.pauseMillis());
-                    case Report.HandedBack it -> endings.handBack(row, it.started());
-                    case Report.Parked _ -> endings.handBack(row, true); // it is cancelled
+                    case Report.HandedBack it -> {
+                        endings.handBack(row, it.started());
+                        Parking.restore(sql, row.seq(), it.waiting());
+                    }
+                    case Report.Parked it -> endings.parkCancelled(row, it.waiting());
                     case Report.Blocked it -> endings.block(row, it.why());
                 }
                 accepted.add(report.run());

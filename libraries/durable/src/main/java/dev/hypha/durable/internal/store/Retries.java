@@ -55,6 +55,9 @@ public final class Retries {
             while (!calls.isEmpty()) {
                 long next = calls.remove();
                 calls.addAll(stepsToFollow(sql, next, id, force));
+                if (force) {
+                    Answers.forgetFailures(sql, next);
+                }
                 revive(sql, next, id);
             }
             return true;

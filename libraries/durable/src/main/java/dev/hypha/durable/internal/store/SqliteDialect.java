@@ -65,7 +65,7 @@ final class SqliteDialect extends Dialect {
 
     @Override
     List<Claim> claim(Sql sql, Claims.Wish wish) throws SQLException {
-        long[] seqs = sql.longs(CLAIM + wish.condition() + " RETURNING seq", wish.parameters());
+        long[] seqs = sql.longs(CLAIM + "WHERE " + wish.condition() + " RETURNING seq", wish.parameters());
         if (seqs.length == 0) {
             return List.of();
         }
@@ -73,11 +73,15 @@ final class SqliteDialect extends Dialect {
         sql.update(
                 "INSERT INTO $starts (lane, expires) SELECT lane, {now} + period FROM $queue WHERE seq {in} AND period > 0",
                 seqs);
-        return sql.query(
-                "SELECT " + CLAIMED
+        List<Claim> claims = sql.query(
+                "SELECT q.waiting, " + CLAIMED
                         + " FROM $queue q LEFT JOIN $calls c ON c.seq = q.seq WHERE q.seq {in} ORDER BY q.due, q.seq",
                 Claim::read,
                 seqs);
+        if (claims.stream().anyMatch(each -> each.waiting().isPresent())) {
+            sql.update("UPDATE $queue SET waiting = NULL WHERE seq {in}", seqs);
+        }
+        return claims;
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class Submissions {
         return database.run(Database.Mode.BRIEF_TRANSACTION, true, sql -> {
             // This also locks the parent's row, so that a cancellation either sees the step or prevents it.
             int current = sql.update("""
-                    UPDATE $queue SET steps = 1, crashes = 0, lost = ''
+                    UPDATE $queue SET steps = 1, crashes = 0, lost = '', waiting = NULL
                     WHERE seq = ? AND token = ? AND state = 'running' AND cancel = 0
                     """, parent.seq(), parent.token());
             return current == 0

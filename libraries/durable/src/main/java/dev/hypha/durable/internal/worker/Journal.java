@@ -1,5 +1,7 @@
 package dev.hypha.durable.internal.worker;
 
+import dev.hypha.Outcome;
+import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
@@ -14,7 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// Gives a function the answers that its earlier runs got. Thread safe.
 ///
 /// A question is named by its subject, and by how often the run has asked that since its last checkpoint. A change
-/// commits together with its answer. Any other answer is stored before the next step, wait or change, which may build
-/// on it. So a function that looks, throws and is retried looks anew.
+/// commits together with its answer. Any other answer is stored for good before the next step, sleep, signal or change,
+/// which may build on it. Before a wait for a call it is stored only for the attempt. So a function that looks, throws
+/// and is retried looks anew.
 public final class Journal {
     private static final int PENDING_MAX = 1_000;
 
@@ -32,7 +38,15 @@ public final class Journal {
     private final Map<String, Integer> asked = new HashMap<>();
     private final List<Answers.Entry> pending = new ArrayList<>();
     private final Map<Long, Answers.Entry> failures = new HashMap<>();
-    private @Nullable Map<String, String> earlier;
+
+    /// Those of the pending answers that another run of this attempt might not get again.
+    private final List<Answers.Entry> changeable = new ArrayList<>();
+
+    /// The answers that say that a call other than a step has failed, by its number.
+    private final Map<Long, List<Answers.Entry>> failedOutcomes = new ConcurrentHashMap<>();
+
+    private final SeenFailures failedCalls = new SeenFailures();
+    private @Nullable Map<String, Answers.Stored> earlier;
 
     Journal(Parent parent, Run run) {
         this.parent = parent;
@@ -54,15 +68,49 @@ public final class Journal {
             earlier = parent.insisting(
                     store -> Optional.of(store.answers().of(run.runId().seq())));
         }
+        Optional<Answers.Stored> stored = Optional.ofNullable(earlier.remove(question));
+        stored.filter(Answers.Stored::isOfAttempt).ifPresent(it -> pending.add(it.entry()));
         try {
-            return Optional.ofNullable(earlier.remove(question)).map(json -> Json.read(json, Answer.class));
+            return stored.map(it -> Json.read(it.entry().value(), Answer.class));
         } catch (IllegalArgumentException e) {
             throw parent.block("the stored answer " + question + " is damaged. Restore it, or cancel the call");
         }
     }
 
-    public synchronized void keep(String question, Answer answer) {
+    /// @param mayChange false if asking again gives the same answer
+    public synchronized void keep(String question, Answer answer, boolean mayChange) {
         pending.add(Answers.Entry.answer(run.runId(), question, answer));
+        if (mayChange) {
+            changeable.add(pending.getLast());
+        }
+    }
+
+    /// Notes an answer that says that a call has failed which is no step.
+    public void answeredFailure(long call, String question, Answer answer) {
+        failedOutcomes
+                .computeIfAbsent(call, _ -> new CopyOnWriteArrayList<>())
+                .add(Answers.Entry.answer(run.runId(), question, answer));
+    }
+
+    /// Notes what the function has got for such an answer.
+    public void sawCallFail(long call, Outcome.Failed<?> outcome) {
+        failedCalls.add(call, outcome);
+    }
+
+    /// The answers with the failure that the function has let escape. That call may be repaired, so the next attempt
+    /// must ask again.
+    List<Answers.Entry> escapedIn(ThrowableData thrown) {
+        OptionalLong call = failedCalls.causeOf(thrown);
+        return call.isEmpty() ? List.of() : failedOutcomes.getOrDefault(call.getAsLong(), List.of());
+    }
+
+    /// Lets another run of this attempt take the same way to a wait for a call.
+    public synchronized void storeForAttempt() throws InterruptedException {
+        if (!changeable.isEmpty()) {
+            var _ = parent.insisting(store ->
+                    Optional.of(store).filter(_ -> store.answers().addForAttempt(run.runId(), changeable)));
+            changeable.clear();
+        }
     }
 
     synchronized void sawFail(long step, long newestStep) {
@@ -78,6 +126,7 @@ public final class Journal {
             var _ = parent.insisting(store ->
                     Optional.of(store).filter(_ -> store.answers().add(run.runId(), pending)));
             pending.clear();
+            changeable.clear();
         }
     }
 
@@ -137,6 +186,9 @@ public final class Journal {
     private Answer carryOut(
             String question, boolean changes, Optional<Transaction> joined, Function<Transaction, ?> request)
             throws InterruptedException {
+        if (changes) {
+            parent.beforeNewChange();
+        }
         Function<Transaction, Answer> work =
                 in -> changes ? change(question, in, request) : Answer.of(request.apply(in));
         Answer answer = joined.isPresent()
@@ -146,8 +198,9 @@ public final class Journal {
         if (changes && answer.refusal().isEmpty()) {
             pending.clear();
             failures.clear();
+            changeable.clear();
         } else {
-            keep(question, answer);
+            keep(question, answer, true);
         }
         return answer;
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -35,7 +36,9 @@ public final class Parent {
     private final Steps steps;
     private final Journal journal;
     private final Set<String> used = ConcurrentHashMap.newKeySet();
-    private final AtomicLong bytes = new AtomicLong(BARE_BYTES);
+    private final AtomicLong heldBytes = new AtomicLong(BARE_BYTES);
+    private final AtomicLong resultBytes = new AtomicLong();
+    private final AtomicInteger results = new AtomicInteger();
 
     /// When `within` ends, by the store's clock.
     private volatile OptionalLong deadline = OptionalLong.empty();
@@ -43,7 +46,7 @@ public final class Parent {
     Parent(Run run, Runs runs) {
         this.run = run;
         this.runs = runs;
-        this.steps = new Steps(this, run, runs.waitWarnings());
+        this.steps = new Steps(this, run);
         this.journal = new Journal(this, run);
         holds(run.claim().call().arguments().size());
     }
@@ -64,9 +67,19 @@ public final class Parent {
         return journal;
     }
 
-    /// Counts a value that the function has got, by its encoded size.
-    public void holds(long encodedBytes) {
-        bytes.addAndGet(encodedBytes * DECODED_FACTOR);
+    private void holds(long encodedBytes) {
+        heldBytes.addAndGet(encodedBytes * DECODED_FACTOR);
+    }
+
+    /// Counts a value that the function has had, and may still have.
+    void mayHold(long encodedBytes) {
+        resultBytes.addAndGet(encodedBytes * DECODED_FACTOR);
+    }
+
+    /// Counts a result or a signal.
+    public void hasRead(long encodedBytes) {
+        results.incrementAndGet();
+        mayHold(encodedBytes);
     }
 
     /// Begins an operation that has a name.
@@ -100,6 +113,21 @@ public final class Parent {
         if (difference.isPresent()) {
             throw block(difference.get());
         }
+    }
+
+    /// Enters a wait, before its conditions are checked. If the call was cancelled while it was parked here, that
+    /// counts, whatever has come since.
+    public void enterWait(String reason) throws InterruptedException {
+        run.replay().enters(reason);
+        run.throwIfStopped();
+    }
+
+    /// Precedes a request that changes the store, and that no earlier run has made.
+    void beforeNewChange() throws InterruptedException {
+        if (run.replay().onlyAwaitsCancel()) { // an interrupt would let the request pass as a cleanup
+            throw suspend(new Report.Failed(run.runId(), new Failure.Cancelled(true, false), OptionalLong.empty()));
+        }
+        run.replay().end();
     }
 
     /// Ends an operation. What is not stored yet may differ in the next run, so no test restarts the parent then.
@@ -137,6 +165,7 @@ public final class Parent {
                 if (answer.isPresent()) {
                     return answer.get();
                 } else if (store.claims().isCancelled(run.runId())) {
+                    run.replay().end();
                     run.cancel();
                 } else {
                     run.handBack();
@@ -164,16 +193,17 @@ public final class Parent {
 
     /// Interrupts the function if its call is cancelled, and the worker has not heard of it yet.
     public void throwIfCancelled() throws InterruptedException {
-        var _ = insisting(store -> Optional.of(true).filter(_ -> !store.claims().isCancelled(run.runId())));
+        if (run.replay().isOver()) {
+            var _ = insisting(
+                    store -> Optional.of(true).filter(_ -> !store.claims().isCancelled(run.runId())));
+        }
     }
 
     /// Waits without a slot, and perhaps outside memory. It may return before a condition holds.
     ///
     /// @param seen [Run#notices] before the conditions were checked
     public void await(String reason, Wake wake, long seen) throws InterruptedException {
-        if (run.claim().cancelledWhileParked()) {
-            run.cancel(); // it is back where it was
-        }
+        run.replay().end();
         run.throwIfStopped();
         long until = Math.min(wake.until(), checkKeptDeadline());
         deadline = TaskContext.current().remaining().stream()
@@ -183,7 +213,8 @@ public final class Parent {
         try {
             var _ = run.waiting(
                     wake.atTheLatest(until).atTheLatest(deadline.orElse(until)).write(reason), () -> {
-                        runs.budget().add(this, bytes.get()).forEach(each -> each.run.park(each.deadline));
+                        var size = new WaitingBudget.Size(heldBytes.get(), resultBytes.get(), results.get());
+                        runs.budget().add(this, size, System.nanoTime()).forEach(Parent::park);
                         run.awaitNoticeAfter(seen);
                         return true;
                     });
@@ -196,6 +227,12 @@ public final class Parent {
         }
     }
 
+    void park() {
+        if (run.park(deadline)) {
+            runs.warnings().parked(run.claim());
+        }
+    }
+
     /// Leaving memory does not prolong `within`.
     private long checkKeptDeadline() throws InterruptedException {
         Optional<Duration> within = run.call().timeout();
@@ -203,8 +240,9 @@ public final class Parent {
                 ? Millis.MAX
                 : insisting(store -> Optional.of(store.waits().deadline(run.runId())));
         if (runs.storeTime() >= kept) {
-            throw suspend(new RunEnding(run, false, false)
+            run.expire(new RunEnding(run, false, false)
                     .reportOf(new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, within.orElseThrow())));
+            run.throwIfStopped();
         }
         return kept;
     }

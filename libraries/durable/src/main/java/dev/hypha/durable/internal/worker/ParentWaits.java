@@ -10,7 +10,6 @@ import dev.hypha.durable.internal.data.Signals;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Waits;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,6 +68,7 @@ public record ParentWaits(Parent parent, Run run) {
 
     private Waits.Wait untilOver(Waits.Key key, Duration timeout, List<Event> events, String reason)
             throws InterruptedException {
+        parent.enterWait(reason);
         parent.journal().store();
         while (true) {
             long seen = run.notices();
@@ -79,7 +79,7 @@ public record ParentWaits(Parent parent, Run run) {
             List<String> signals =
                     key.kind() == Waits.Kind.SIGNAL ? List.of(key.name()) : names(events, Event.Kind.SIGNAL);
             parent.await(
-                    reason + " until " + Instant.ofEpochMilli(wait.expires()),
+                    Wake.withEnd(reason, wait.expires()),
                     Wake.of(wait.expires(), signals, names(events, Event.Kind.MESSAGE), stepsAmong(events)),
                     seen);
         }
@@ -102,7 +102,7 @@ public record ParentWaits(Parent parent, Run run) {
     /// Returns empty if the signal was replaced meanwhile.
     private <T> Optional<T> read(Waits.Key key, Waits.Wait wait, Class<T> type) throws InterruptedException {
         String json = wait.value().orElseThrow();
-        parent.holds(json.length());
+        parent.hasRead(json.length());
         T value;
         try {
             value = Json.read(json, type);
@@ -119,12 +119,15 @@ public record ParentWaits(Parent parent, Run run) {
         }
         boolean isSettled = wait.state() == Waits.State.READ || wait.state() == Waits.State.CONFIRMED;
         Optional<String> doubt = isSettled ? Optional.empty() : Signals.misspelling(json, value);
-        if (!mark(key, wait, doubt.isPresent() ? Waits.State.DOUBTED : Waits.State.READ)) {
+        boolean blocks = doubt.isPresent() && run.context().strictSignals();
+        if (!mark(key, wait, blocks ? Waits.State.DOUBTED : Waits.State.READ)) {
             return Optional.empty();
-        } else if (doubt.isPresent()) {
-            throw parent.block("the signal '" + key.name() + "' has the field " + doubt.get()
-                    + ". Send it again: corrected, or unchanged if it is right");
+        } else if (blocks) {
+            throw parent.block(
+                    "the signal '" + key.name() + "' has the field " + doubt.get()
+                            + ". Send a signal of that name, also if it came as a message: corrected, or unchanged if it is right");
         }
+        doubt.ifPresent(it -> run.warnings().doubted(run.claim(), key.name(), it));
         return Optional.of(value);
     }
 

@@ -3,7 +3,9 @@ package dev.hypha.durable.internal.worker;
 import dev.hypha.Failure;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.CheckedBytes;
+import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.store.Answers;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Report;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Writes what the runs of a worker report, in batches. What the store has not confirmed is kept and written again.
@@ -67,6 +70,7 @@ final class Recorder {
                             each.run().checkpointHash().isPresent() && !(each.report() instanceof Report.Succeeded))) {
                 recordNotes(store); // the next run needs the last checkpoint
             }
+            batch.forEach(each -> recordEscaped(store, each));
             Reports.Recorded recorded = store.reports().record(reports);
             requeued |= !recorded.madeWork().isEmpty();
             Map<String, List<Long>> byOrigin = new HashMap<>();
@@ -95,6 +99,28 @@ final class Recorder {
             byOrigin.forEach(context.cluster()::ended);
         }
         return new Effects(freedKeys, requeued, ran, notStarted);
+    }
+
+    /// Precedes the report, after which the next attempt may begin.
+    private static void recordEscaped(DurableStore store, Runs.Ended ended) {
+        @Nullable
+        Failure failure = switch (ended.report()) {
+            case Report.Failed it -> it.failure();
+            case Report.Retried it -> it.failure();
+            default -> null;
+        };
+        if (!(failure instanceof Failure.Threw threw)) {
+            return;
+        }
+        List<Answers.Entry> escaped = ended.run().parent().journal().escapedIn(threw.thrown());
+        try {
+            boolean unusedCurrent = escaped.isEmpty()
+                    || store.answers().addForAttempt(ended.run().runId(), escaped);
+        } catch (DurableException e) {
+            if (!Errors.isLocked(e)) { // a transaction that the function has left open must not stop the worker
+                throw e;
+            }
+        }
     }
 
     /// Lets the next turn record the reports whose rows are no longer locked.

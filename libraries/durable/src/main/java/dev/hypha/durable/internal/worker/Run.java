@@ -37,6 +37,7 @@ public final class Run implements StoredRun {
     private final Claim claim;
     private final FunctionDescriptor<?, ?> function;
     private final Optional<String> version;
+    private final Replay replay;
 
     // Set before the function starts.
     private @Nullable Call<?> call;
@@ -62,9 +63,13 @@ public final class Run implements StoredRun {
     private enum Stop {
         NONE,
         CANCEL,
+        /// The `within` of an earlier run has passed.
+        EXPIRE,
         HAND_BACK,
         /// The function is unwound with a [Suspension].
-        SUSPEND
+        SUSPEND,
+        /// The same, but only to free its memory: the listeners of its cancellation do not run.
+        PARK
     }
 
     /// Blocks.
@@ -80,10 +85,15 @@ public final class Run implements StoredRun {
         this.function = code.function();
         this.version = code.version();
         this.slots = slots;
+        this.replay = new Replay(claim, this::cancel);
     }
 
     public Claim claim() {
         return claim;
+    }
+
+    Replay replay() {
+        return replay;
     }
 
     long queue() {
@@ -104,6 +114,10 @@ public final class Run implements StoredRun {
             parent = new Parent(this, runs);
         }
         return parent;
+    }
+
+    RunWarnings warnings() {
+        return runs.warnings();
     }
 
     public WorkerContext context() {
@@ -140,7 +154,7 @@ public final class Run implements StoredRun {
             return;
         }
         if (stop != Stop.NONE || runs.isRetired() || !allowed.getAsBoolean()) {
-            end(new Report.HandedBack(runId(), false));
+            end(handedBack(false));
             return;
         }
         try {
@@ -150,6 +164,10 @@ public final class Run implements StoredRun {
             throw e;
         }
         applyStop();
+    }
+
+    Report handedBack(boolean started) {
+        return new Report.HandedBack(runId(), started, claim.waiting().filter(_ -> !started));
     }
 
     private Call<?> decode() {
@@ -196,7 +214,7 @@ public final class Run implements StoredRun {
     void handBack() {
         request(
                 Stop.HAND_BACK,
-                currentWait()
+                waitAfterRestart()
                         .filter(_ -> isRepeatable())
                         .map(wait -> new Report.Parked(runId(), wait, OptionalLong.empty())));
     }
@@ -205,11 +223,29 @@ public final class Run implements StoredRun {
         request(Stop.SUSPEND, Optional.of(report));
     }
 
+    void expire(Report report) {
+        request(Stop.EXPIRE, Optional.of(report));
+    }
+
     /// Lets a parent leave memory, if it still waits, and for nothing but the store.
-    void park(OptionalLong deadline) {
-        currentWait()
-                .filter(wait -> !wait.equals(Wake.reasonIn(wait)))
-                .ifPresent(wait -> suspend(new Report.Parked(runId(), wait, deadline)));
+    ///
+    /// @return whether it leaves
+    boolean park(OptionalLong deadline) {
+        synchronized (this) { // so that the function cannot leave the wait that is reported
+            Optional<String> wait = currentWait().filter(it -> !it.equals(Wake.reasonIn(it)));
+            if (stop != Stop.NONE || wait.isEmpty()) {
+                return false;
+            }
+            stop = Stop.PARK;
+            decided = Optional.of(new Report.Parked(runId(), wait.get(), deadline));
+        }
+        applyStop();
+        return true;
+    }
+
+    /// `within` begins anew after a restart. So a call that has one runs again at once, and not when its wait ends.
+    private Optional<String> waitAfterRestart() {
+        return currentWait().map(wait -> call().timeout().isPresent() ? Wake.reasonIn(wait) : wait);
     }
 
     /// The column `waiting`. It has no conditions while other threads or spawned calls are at work, which a new run
@@ -246,10 +282,14 @@ public final class Run implements StoredRun {
 
     private void applyStop() {
         @Nullable Control started = control;
-        if (started != null && stop == Stop.CANCEL) {
-            started.cancel();
-        } else if (started != null && stop != Stop.NONE) {
-            started.move();
+        if (started != null) {
+            switch (stop) {
+                case NONE -> {}
+                case CANCEL -> started.cancel();
+                case EXPIRE -> started.expire();
+                case HAND_BACK, SUSPEND -> started.move();
+                case PARK -> started.unload();
+            }
         }
     }
 
@@ -265,14 +305,14 @@ public final class Run implements StoredRun {
 
     /// Whether the function's outcome will not count.
     public boolean isHandedBack() {
-        return stop == Stop.HAND_BACK || stop == Stop.SUSPEND;
+        return stop == Stop.HAND_BACK || stop == Stop.SUSPEND || stop == Stop.PARK;
     }
 
     /// Keeps a function that has swallowed its interrupt from taking further steps, such as to undo its work.
     void throwIfStopped() throws InterruptedException {
         if (!isStopped()) {
             return;
-        } else if (stop == Stop.SUSPEND) {
+        } else if (stop == Stop.SUSPEND || stop == Stop.PARK) {
             throw new Suspension(claim.id());
         }
         // The exception stands for the interrupt, which would also hit the function's cleanup.
@@ -288,7 +328,7 @@ public final class Run implements StoredRun {
     public <T> T waiting(String reason, Waiting<T> wait) throws InterruptedException {
         Runnable takeBack = runs.context().host().lendSlot();
         try {
-            runs.waitWarnings().checkTransaction(function);
+            runs.warnings().checkTransaction(function);
             beginWait(reason);
             T result;
             try {
@@ -384,7 +424,7 @@ public final class Run implements StoredRun {
 
     /// What the store does not know yet. What a stopped run waits for does not matter any more.
     synchronized Optional<Reports.Note> note() {
-        Optional<String> wait = currentWait();
+        Optional<String> wait = waitAfterRestart();
         return (over || stop != Stop.NONE || wait.equals(notedWait)) && newCheckpoint.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Reports.Note(runId(), wait, newCheckpoint));

@@ -9,6 +9,7 @@ import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.Report;
 import dev.hypha.durable.internal.store.RunId;
 import dev.hypha.spi.FunctionDescriptor;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +21,23 @@ record RunEnding(Run run, boolean handedBack, boolean drained) {
     Report reportOf(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?> success -> reportOfResult(success.value());
-            case Outcome.Failed<?> failed -> reportOf(failed.failure());
+            case Outcome.Failed<?> failed -> reportOf(toStore(failed.failure()));
         };
+    }
+
+    private Failure toStore(Failure failure) {
+        Optional<Boolean> storesFields = run.context().storesExceptionFields();
+        if (failure instanceof Failure.Threw threw && storesFields.isEmpty()) {
+            run.warnings().checkFields(threw.thrown());
+        }
+        return storesFields.orElse(true) ? failure : StoredFailure.withoutFields(failure);
     }
 
     private Report reportOfResult(@Nullable Object result) {
         if (handedBack && run.isRepeatable()) {
             return new Report.HandedBack(run.runId(), true); // it may have caught the interrupt, and returned early
+        } else if (run.replay().onlyAwaitsCancel()) {
+            return reportOf(new Failure.Cancelled(true, false));
         }
         FunctionDescriptor<?, ?> function = run.call().function();
         try {
@@ -42,8 +53,8 @@ record RunEnding(Run run, boolean handedBack, boolean drained) {
         RunId id = run.runId();
         return switch (failure) {
             case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _, Failure.Moved _ ->
-                new Report.HandedBack(id, failure.mayHaveRun());
-            case Failure.Cancelled _ when handedBack || drained -> new Report.HandedBack(id, failure.mayHaveRun());
+                run.handedBack(failure.mayHaveRun());
+            case Failure.Cancelled _ when handedBack || drained -> run.handedBack(failure.mayHaveRun());
             case Failure.Evicted _ when run.isRepeatable() -> new Report.HandedBack(id, true);
             case Failure.Threw _ when handedBack && run.isRepeatable() -> new Report.HandedBack(id, true);
             case Failure.Threw threw

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal.worker;
 
+import dev.hypha.core.internal.bridge.Heap;
 import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.store.Report;
 import java.util.Collection;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Runs {
     private final WorkerContext context;
     private final Alarm alarm;
-    private final WaitingBudget budget;
-    private final WaitWarnings waitWarnings;
+    private final WaitingBudget<Parent> budget;
+    private final RunWarnings warnings;
 
     /// Fair, so that a call that has waited continues before a new one is claimed.
     private final Semaphore slots;
@@ -52,8 +53,8 @@ final class Runs {
     Runs(WorkerContext context, Alarm alarm) {
         this.context = context;
         this.alarm = alarm;
-        this.budget = new WaitingBudget(context.waitingBytes());
-        this.waitWarnings = new WaitWarnings(context);
+        this.budget = new WaitingBudget<>(context.waitingBytes(), context.concurrency(), Heap::isShort);
+        this.warnings = new RunWarnings(context);
         this.slots = new Semaphore(context.concurrency(), true);
     }
 
@@ -61,11 +62,11 @@ final class Runs {
         return context;
     }
 
-    WaitWarnings waitWarnings() {
-        return waitWarnings;
+    RunWarnings warnings() {
+        return warnings;
     }
 
-    WaitingBudget budget() {
+    WaitingBudget<Parent> budget() {
         return budget;
     }
 

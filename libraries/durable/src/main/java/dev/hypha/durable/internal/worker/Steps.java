@@ -3,7 +3,6 @@ package dev.hypha.durable.internal.worker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.Call;
-import dev.hypha.CallFailedException;
 import dev.hypha.Outcome;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
@@ -29,17 +28,14 @@ import java.util.stream.IntStream;
 public final class Steps {
     private final Parent parent;
     private final Run run;
-    private final WaitWarnings warnings;
     private final Map<String, Long> numbers = new ConcurrentHashMap<>();
     private final AtomicLong newest = new AtomicLong();
 
-    /// The steps that the function has seen fail, by the messages of their exceptions.
-    private final Map<String, Long> failed = new ConcurrentHashMap<>();
+    private final SeenFailures failed = new SeenFailures();
 
-    Steps(Parent parent, Run run, WaitWarnings warnings) {
+    Steps(Parent parent, Run run) {
         this.parent = parent;
         this.run = run;
-        this.warnings = warnings;
     }
 
     /// The lanes that this call and its ancestors hold.
@@ -57,7 +53,7 @@ public final class Steps {
 
     /// Stores a step, or finds the one of an earlier run.
     public Submissions.Stored submit(String name, Call<?> call, NewCall step) throws InterruptedException {
-        warnings.checkNeeds(run.call(), call);
+        run.warnings().checkNeeds(run.call(), call);
         if (step.lane().filter(lanes()::contains).isPresent()) {
             String lane = step.lane().get();
             throw new DurableException(
@@ -71,7 +67,10 @@ public final class Steps {
         parent.journal().storeBeforeChange();
         Submissions.Stored stored =
                 parent.insisting(store -> store.submissions().step(run.runId(), step));
-        parent.holds(step.call().arguments().size());
+        if (stored.earlier().isEmpty()) {
+            run.replay().end();
+        }
+        parent.mayHold(step.call().arguments().size());
         numbers.put(name, stored.seq());
         newest.accumulateAndGet(stored.seq(), Math::max);
         return stored;
@@ -118,27 +117,12 @@ public final class Steps {
 
     /// Notes that the function has got the failure of a step.
     public void sawFail(long step, Outcome.Failed<?> outcome) {
-        failed.put(new CallFailedException(outcome.call(), outcome.failure()).getMessage(), step);
+        failed.add(step, outcome);
         parent.journal().sawFail(step, newest.get());
     }
 
     /// The step whose exception is among the causes of what the function threw.
     OptionalLong causeOf(ThrowableData thrown) {
-        for (Optional<ThrowableData> each = Optional.of(thrown);
-                each.isPresent();
-                each = each.get().cause()) {
-            String message = each.get().message();
-            for (var step : failed.entrySet()) {
-                if (isSame(step.getKey(), message)) {
-                    return OptionalLong.of(step.getValue());
-                }
-            }
-        }
-        return OptionalLong.empty();
-    }
-
-    /// A long message is cut when it is copied. The id of the step is near its beginning.
-    private static boolean isSame(String original, String copy) {
-        return original.regionMatches(0, copy, 0, Math.min(original.length(), 2_000));
+        return failed.causeOf(thrown);
     }
 }

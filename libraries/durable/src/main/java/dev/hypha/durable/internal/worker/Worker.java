@@ -250,6 +250,7 @@ public final class Worker {
         }
         oldestDueSeconds = look.oldestDue().toSeconds();
         runs.fireTimers(look.now());
+        runs.budget().trim(lookedAt).forEach(Parent::park);
         for (long first : look.queues().values()) {
             if (first > look.now()) {
                 lookAfter(lookedAt, first - look.now());
@@ -273,9 +274,7 @@ public final class Worker {
             return;
         }
         for (long cancelled : store.claims().takeNotices(notices)) {
-            runs.find(cancelled)
-                    .filter(it -> !it.claim().cancelledWhileParked())
-                    .ifPresent(Run::cancel);
+            runs.find(cancelled).ifPresent(it -> it.replay().cancel());
         }
         notices.forEach(seq -> runs.find(seq).ifPresent(Run::notice));
         notices.clear();

@@ -16,6 +16,8 @@ import java.util.function.Supplier;
 /// @param store opens the store on first use, and throws [dev.hypha.durable.DurableException] as long as it cannot
 /// @param concurrency how many calls run at once, without those that wait
 /// @param waitingBytes the heap for those that wait
+/// @param strictSignals whether a signal that looks misspelt blocks its call
+/// @param storesExceptionFields empty if nobody has chosen: they are stored, with a warning
 public record WorkerContext(
         NodeId node,
         CallHost host,
@@ -25,7 +27,9 @@ public record WorkerContext(
         int concurrency,
         long waitingBytes,
         Duration lease,
-        Duration retention) {
+        Duration retention,
+        boolean strictSignals,
+        Optional<Boolean> storesExceptionFields) {
 
     /// The node and its cluster, as far as a worker needs them.
     public interface Cluster {

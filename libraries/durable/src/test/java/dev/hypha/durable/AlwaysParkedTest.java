@@ -1,0 +1,78 @@
+package dev.hypha.durable;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/// The tests of workflows once more, with each parent leaving memory at each wait.
+@Tag("large")
+class AlwaysParkedTest {
+    @Nested
+    class Parents extends ParentsTest {
+        Parents() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Replay extends ReplayTest {
+        Replay() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Undo extends UndoTest {
+        Undo() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class LongWaits extends LongWaitsTest {
+        LongWaits() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class StoppedWaits extends StoppedWaitsTest {
+        StoppedWaits() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class StoredFailures extends StoredFailuresTest {
+        StoredFailures() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Recovery extends RecoveryTest {
+        Recovery() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class Limits extends LimitsTest {
+        Limits() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class ReleasedParents extends ReleasedParentsTest {
+        ReleasedParents() {
+            waitingBytes = 0;
+        }
+    }
+
+    @Nested
+    class ReleasedWorkflows extends ReleasedWorkflowsTest {
+        ReleasedWorkflows() {
+            waitingBytes = 0;
+        }
+    }
+}
