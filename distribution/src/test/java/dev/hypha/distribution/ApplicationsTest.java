@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Maven builds applications that have Hypha beside other libraries, and they make a call over mutual TLS.
-@Tag("long")
+@Tag("process")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 class ApplicationsTest {
@@ -83,8 +83,15 @@ class ApplicationsTest {
                 List.of("client=true", "peers=" + endpoint, "security.directory=" + keys.resolve("operator")));
     }
 
+    @Test
+    @Tag("trial")
+    void besideALibraryWithAnotherNetty() throws Exception {
+        besideALibrary("lettuce");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"aws", "grpc", "lettuce", "lettuce-7", "old"})
+    @Tag("long")
+    @ValueSource(strings = {"aws", "grpc", "lettuce-7", "old"})
     void besideALibrary(String profile) throws Exception {
         build("plain", "-P" + profile);
 
@@ -94,6 +101,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("long")
     void inAShadedJar() throws Exception {
         build("plain", "-Plettuce,shaded");
 
@@ -102,6 +110,7 @@ class ApplicationsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"3.5.16", "4.2.0"})
     void inSpringBoot(String version) throws Exception {
         build("spring", "-Dboot.version=" + version);
@@ -115,6 +124,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("long")
     void inKotlin() throws Exception {
         Fixtures.copy(Programs.HOME.resolve("samples/src/kotlin"), project);
         String source = Files.readString(project.resolve("src/main/kotlin/com/example/Shop.kt"));
@@ -126,6 +136,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("long")
     void theRuntimeStaysSmall() throws Exception {
         Fixtures.copy(Programs.HOME.resolve("samples/src/starter"), project);
         run(project, "mvn -B -q " + COPY + "lib");
@@ -135,6 +146,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("long")
     void asAUnitThatLeavesItsWorkerWell() throws Exception {
         Fixtures.copy(Path.of("src/test/applications/unit"), project);
         run(project, "mvn -B -q -Dhypha.version=" + MavenBundle.VERSION + " -Pshaded,boot package " + COPY + "lib");

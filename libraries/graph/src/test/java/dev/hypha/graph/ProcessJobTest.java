@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// The system property `hypha.graph.kills` says how many random kills there are, and `hypha.graph.seed` which.
 @Timeout(600)
-@Tag("long")
+@Tag("process")
 class ProcessJobTest {
     private static final int KILLS = Integer.getInteger("hypha.graph.kills", Role.values().length);
     private static final long SEED = Long.getLong("hypha.graph.seed", Trial.SEED);
@@ -138,6 +138,7 @@ class ProcessJobTest {
 
     /// After any kill, of whoever worked, drove or led, the result is the one without.
     @Test
+    @Tag("long")
     void killedProcessesChangeNothing() throws InterruptedException, IOException {
         Random random = new Random(SEED);
         List<String> names = new ArrayList<>();
@@ -172,6 +173,27 @@ class ProcessJobTest {
         }
     }
 
+    /// The smallest form of that: one job, which is held until its driver is dead, so that the kill cannot be late.
+    @Test
+    void killedProcessesChangeNothingInOneJob() throws InterruptedException, IOException {
+        Path slow = Files.createFile(folder.resolve("until-killed"));
+        JobSpec spec = job("slow-pagerank", Map.of("iterations", "12", "while", slow.toString(), "stop-at", "7"))
+                .build();
+        SubmittedJob job = GraphCluster.submit(cluster.client(), spec);
+        String driver = await(job, status -> status.news().progress().checkpointed() >= 2)
+                .news()
+                .driver();
+
+        cluster.faults().kill(driver);
+        Files.delete(slow);
+
+        assertEquals(12, job.join().supersteps());
+        assertEquals(expected(spec), results(spec));
+        List<String> log = job.log(0).lines();
+        assertTrue(log.stream().anyMatch(line -> line.matches(".*begins after superstep [2-6]")), log::toString);
+        cluster.faults().restart(driver);
+    }
+
     private static String victim(Role role, JobStatus job, Random random) throws InterruptedException {
         String driver = job.news().driver();
         String master = new MasterClient(cluster.client(), GraphKind.GRAPH)
@@ -202,6 +224,7 @@ class ProcessJobTest {
 
     /// Other engines have lost vertices when a worker died while others loaded.
     @Test
+    @Tag("long")
     void noVertexIsLostWhenAProcessIsKilledWhileVerticesAreLoading() throws InterruptedException {
         JobSpec spec = JobSpec.named("loading")
                 .source("rmat", Map.of("scale", "17", "edge-factor", "8", "seed", "5"))
@@ -234,6 +257,7 @@ class ProcessJobTest {
     }
 
     @Test
+    @Tag("long")
     void aPausedJobGoesOnAfterAllProcessesWereRestarted() throws InterruptedException, IOException {
         Path slow = Files.createFile(folder.resolve("slow"));
         JobSpec spec = job("slow-pagerank", Map.of("iterations", "150", "while", slow.toString()))

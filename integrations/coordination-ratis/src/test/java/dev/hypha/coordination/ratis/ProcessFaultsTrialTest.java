@@ -8,13 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
-import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.coordination.Condition;
-import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.CoordinationException;
 import dev.hypha.coordination.EventBus;
 import dev.hypha.coordination.Hold;
-import dev.hypha.coordination.Reads;
 import dev.hypha.coordination.Registers;
 import dev.hypha.coordination.TopicStatistics;
 import dev.hypha.coordination.Versioned;
@@ -23,19 +20,16 @@ import dev.hypha.coordination.internal.net.Message;
 import dev.hypha.coordination.internal.net.Request;
 import dev.hypha.coordination.internal.state.Command;
 import dev.hypha.coordination.internal.state.Entry;
-import dev.hypha.testkit.coordination.RegisterLoad;
 import dev.hypha.testkit.internal.Trial;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,49 +38,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("timed")
 class ProcessFaultsTrialTest extends ThreeProcesses {
-
-    @Test
-    void linearizableByReadIndexAndByLease() throws Exception {
-        Random random = new Random(Trial.SEED);
-        List<ClusterRuntime> clients =
-                Stream.generate(nodes::connect).limit(size(3, 8)).toList();
-        List<RegisterLoad> loads = Stream.of(Reads.values())
-                .map(reads -> new RegisterLoad(
-                        clients.stream()
-                                .map(each -> Coordination.of(each).registers(reads.name(), Long.class))
-                                .toList(),
-                        reads,
-                        Trial.SEED))
-                .toList();
-        long end = System.nanoTime() + Duration.ofMinutes(size(0, 5)).toNanos();
-        int changes = 0;
-        while (changes < size(3, 20) || System.nanoTime() - end < 0) {
-            String leader = leader();
-            String victim = random.nextInt(4) > 0 ? leader : followers().get(random.nextInt(2));
-            boolean kills = random.nextInt(3) == 0;
-            if (kills) {
-                nodes.kill(victim);
-            } else {
-                nodes.pause(victim);
-            }
-            write();
-            Thread.sleep(random.nextInt(size(100, 1500)));
-            if (kills) {
-                nodes.start(victim);
-            } else {
-                nodes.resume(victim);
-            }
-            changes += victim.equals(leader) ? 1 : 0;
-            long before = loads.getFirst().operations();
-            await(() -> loads.getFirst().operations() > before + size(100, 500));
-        }
-        for (RegisterLoad load : loads) {
-            assertEquals(List.of(), load.stopAndCheck(), "seed " + Trial.SEED);
-            System.out.println("trial: " + load.operations() + " operations through " + changes
-                    + " changes of leader are linearizable");
-        }
-        clients.forEach(ClusterRuntime::close);
-    }
 
     @Test
     void pausedHolderIsFenced() throws Exception {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.system.SampleJvms;
+import dev.hypha.testkit.internal.Trial;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -49,11 +50,13 @@ class QuickstartTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("process")
+    @Tag("trial")
     void countsAreRightWhenAWorkerIsKilled() throws Exception {
-        writeText(60);
-        assertEquals(0, run("--nodes", "3", "--shard-kb", "16", "--kill"), this::text);
-        assertTrue(text().contains("Killed:   worker-3"), text());
+        writeText(Trial.size(20, 60));
+        String nodes = Integer.toString(Trial.size(2, 3));
+        assertEquals(0, run("--nodes", nodes, "--shard-kb", "16", "--kill"), this::text);
+        assertTrue(text().contains("Killed:   worker-" + nodes), text());
         assertTrue(text().contains("Equal: "), text());
         assertFalse(text().contains("Failed:"), text());
         assertChildrenEnded();
