@@ -83,11 +83,9 @@ abstract class AttemptState<R> extends Handle<R> implements IdRing.Entry {
         return TARGET.compareAndSet(this, source, OVER);
     }
 
-    /// Asks the target of the current attempt to cancel the call.
+    /// Asks the node of the current attempt to cancel the call, if it was sent to one.
     final void stopAt(@Nullable Object at) {
-        if (at instanceof LocalExecution here) {
-            here.cancel();
-        } else if (at instanceof CallerLink link && callId != 0) {
+        if (at instanceof CallerLink link && callId != 0) {
             link.sendCancel(callId);
         }
     }

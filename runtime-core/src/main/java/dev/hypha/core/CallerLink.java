@@ -417,14 +417,9 @@ final class CallerLink implements ChannelLink, FrameHandler {
         node.gossip().closed(connection);
         node.services().closed(connection);
         node.balancing().closed(this);
-        node.peers().inTransit().begin();
-        try {
-            owner.closed(this);
-            outlets.onClosed(reason);
-            ErrorGuard.untilMemory(() -> passOnCalls(reason));
-        } finally {
-            node.peers().inTransit().end();
-        }
+        owner.closed(this);
+        outlets.onClosed(reason);
+        ErrorGuard.untilMemory(() -> passOnCalls(reason));
     }
 
     private void passOnCalls(CloseReason reason) {

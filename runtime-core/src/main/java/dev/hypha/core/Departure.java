@@ -98,14 +98,16 @@ final class Departure {
         return report;
     }
 
-    /// Whether the node has no work, apart from one call: no other call runs or waits here, and no call that the
-    /// node has spawned is unfinished on other nodes.
+    /// Whether the node has no work, apart from one call: no other call runs or waits here, and each other call
+    /// that the node has spawned has its outcome.
     boolean isQuiet(@Nullable Execution but) {
-        return node.peers()
-                .inTransit()
-                .noneWhile(() -> node.dispatcher().pending().isEmpty()
-                        && node.peers().isQuiet()
-                        && node.executions().isIdle(but));
+        int own = but instanceof LocalExecution here
+                        && here.node.equals(node)
+                        && !here.spawned().isDone()
+                ? 1
+                : 0;
+        // In this order, because a call that runs here may detach another and end.
+        return node.executions().isIdle(but) && node.dispatcher().open().count() <= own;
     }
 
     void kill() {

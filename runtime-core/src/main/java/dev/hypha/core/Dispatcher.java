@@ -24,9 +24,14 @@ final class Dispatcher {
 
     private final NodeParts node;
     private final Set<SpawnedCall<?>> pending = ConcurrentHashMap.newKeySet();
+    private final OpenCalls open = new OpenCalls();
 
     Dispatcher(NodeParts node) {
         this.node = node;
+    }
+
+    OpenCalls open() {
+        return open;
     }
 
     /// The calls that are between two attempts, or wait for a node.
@@ -42,6 +47,10 @@ final class Dispatcher {
         }
         if (call.isCancelRequested()) {
             call.failCancelled();
+            return;
+        }
+        if (call.known().fitsLater && call.hasKey() && !call.call().placement().rejecting()) {
+            allRefused(call); // another node would not know its key
             return;
         }
         int wait = call.known().timesPending;
@@ -285,8 +294,8 @@ final class Dispatcher {
         }
     }
 
-    /// Whether a call tries again until a node has the memory for its arguments, or has loaded its unit. A child gives
-    /// up at last, because its own ancestors may hold that memory.
+    /// Whether a call tries again until a node has the memory for its arguments, has loaded its unit, or has room for
+    /// its key. A child gives up at last, because its own ancestors may hold that memory.
     private static boolean fitsLater(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
         boolean waits = more.fitsLater;
@@ -334,6 +343,12 @@ final class Dispatcher {
     ///
     /// @return false if the call has ended, for example because the node is closed
     private boolean enterPending(SpawnedCall<?> call) {
+        try {
+            call.saveArguments();
+        } catch (RuntimeException | Error e) {
+            call.fail(unencodable(call, e));
+            return false;
+        }
         SpawnExtras more = call.extras();
         more.pendingSinceMillis = node.clock().millis();
         synchronized (more) {

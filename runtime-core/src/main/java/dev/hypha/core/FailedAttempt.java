@@ -55,6 +55,8 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                     more.refusedBy(where());
                 }
                 more.lastRefusal = isCutOff() ? new Failure.NotStarted("node " + where() + " is draining") : failure;
+                more.fitsLater |=
+                        source instanceof LocalExecution && failure instanceof Failure.Rejected && call.hasKey();
                 goElsewhere(more.lastRefusal);
             }
             case NODE_THAT_HAS_IT -> {
@@ -95,8 +97,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         }
         // The node of a key must learn of a success, and may have one after a lost connection. So such a call leaves it
         // only when it has thrown there twice. All callers then take the same way, and still share each run.
-        boolean hasKey = call.call().options().idempotencyKey().isPresent();
-        if (hasKey ? isBroken && call.attempt() > 1 : failure.mayHaveRun()) {
+        if (call.hasKey() ? isBroken && call.attempt() > 1 : failure.mayHaveRun()) {
             call.extras().failedAt(where());
         }
     }

@@ -54,6 +54,11 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     }
 
     @Override
+    boolean mayRunAgain() {
+        return false;
+    }
+
+    @Override
     void attemptFailed(Failure failure, Object source) {
         fail(failure);
     }
@@ -101,6 +106,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         forgetTarget();
         known().release();
         run.ended(outcomeNow());
+        countEnd();
     }
 
     StoredRun run() {

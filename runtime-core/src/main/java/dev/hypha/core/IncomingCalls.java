@@ -185,7 +185,7 @@ final class IncomingCalls {
                 && function.runsInline()
                 && !node.executions().held().isHolding()
                 && node.evictions().allow(options.demands());
-        if (mayRunInline && isRead) {
+        if (mayRunInline && isRead && options.idempotencyKey().isEmpty()) { // one with a key may have to wait
             runInline(execution, function);
         } else if (mayRunInline) {
             execution.setBits(Lifecycle.UNGATED); // it would need no slot on the event loop either

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.Call;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
@@ -18,15 +17,14 @@ record Isolation(ValueCodec values) {
     }
 
     /// Returns the arguments of a call, copied if necessary.
-    Object arguments(Call<?> call) {
-        FunctionDescriptor<?, ?> function = call.function();
+    Object arguments(FunctionDescriptor<?, ?> function, Object arguments) {
         if (function.traits().argumentsImmutable()) {
-            return call.arguments();
+            return arguments;
         }
         @SuppressWarnings("unchecked") // the call was made with this function's own argument record
         FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
         WireWriter out = writer(values);
-        typed.writeArguments(call.arguments(), out);
+        typed.writeArguments(arguments, out);
         return typed.readArguments(new WireReader(values, out.buffer().flip()));
     }
 

@@ -34,17 +34,16 @@ final class LocalExecution extends Execution {
     @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
     static Object argumentsFor(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
         @Nullable EncodedArguments encoded = call.encoded;
-        if (unit.isClassPath() || function == call.call().function()) {
-            @Nullable Object kept = call.known().takeArguments();
-            if (kept != null || encoded == null) {
-                return kept == null ? unit.isolation().arguments(call.call()) : kept;
-            }
-        }
         if (encoded != null) { // it was on another node, and the program may have changed its arguments since
             return encoded.decode(function, unit.values());
         }
-        if (call.known().arguments == null && !call.call().function().traits().argumentsImmutable()) {
-            call.extras().arguments = call.origin().isolation().arguments(call.call()); // for another attempt
+        boolean hasCallersClasses =
+                unit.isClassPath() || function == call.call().function();
+        if (!hasCallersClasses || call.mayRunAgain()) {
+            call.saveArguments();
+        }
+        if (hasCallersClasses) {
+            return unit.isolation().arguments(call.call().function(), call.arguments());
         }
         WireWriter out = Isolation.writer(call.origin().values());
         call.writeArguments(out, null);

@@ -28,14 +28,13 @@ public final class Peers {
     private final Moves moves;
     private final Witnesses witnesses;
     private final UndecidedCalls undecided;
-    private final CallsInTransit inTransit = new CallsInTransit();
 
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
         this.moves = new Moves(node.id(), node.executions(), destinations);
         this.witnesses = new Witnesses(destinations);
-        this.undecided = new UndecidedCalls(node, inTransit);
+        this.undecided = new UndecidedCalls(node);
     }
 
     /// Connects to a node, and connects again whenever the connection is lost, until the node is removed. Adding
@@ -204,10 +203,6 @@ public final class Peers {
         return witnesses;
     }
 
-    CallsInTransit inTransit() {
-        return inTransit;
-    }
-
     UndecidedCalls undecided() {
         return undecided;
     }
@@ -222,11 +217,6 @@ public final class Peers {
     CallerLink linkTo(NodeId id) {
         @Nullable Destination found = destinations.find(id);
         return found == null ? null : found.link;
-    }
-
-    /// Whether no call is unfinished at another node.
-    boolean isQuiet() {
-        return undecided.isEmpty() && links().allMatch(link -> link.calls().isEmpty());
     }
 
     /// The unfinished calls at other nodes.

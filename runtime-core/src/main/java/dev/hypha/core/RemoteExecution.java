@@ -132,6 +132,14 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         share = reserved;
     }
 
+    private void dropArguments() {
+        giveCreditBack();
+        if (arguments instanceof RetainedBody retained) {
+            arguments = null;
+            retained.close();
+        }
+    }
+
     private void giveCreditBack() {
         int giving = credit;
         if (giving != 0) {
@@ -143,6 +151,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     @Nullable
     Failure succeeded(@Nullable Object value) {
+        dropArguments(); // a call that gets the result of another has not taken them
         if (InlineValues.writesResult(function, unit.valuesFor(session.agreed()))
                 && (isSurelyEncodable(value) || !isWatched())) {
             result = value;
@@ -182,11 +191,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     void failed(Failure why) {
-        giveCreditBack();
-        if (arguments instanceof RetainedBody retained) {
-            arguments = null;
-            retained.close();
-        }
+        dropArguments();
         if (!why.mayHaveRun()) {
             session.forgetTask(sequence);
         }
@@ -218,6 +223,8 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             OutcomeFrame.writeFailure(callId, why, session.knows(Features.KINDS), out);
             if (why instanceof Failure.Threw threw && session.knows(Features.KINDS) && session.knows(Features.FIELDS)) {
                 ThrownFields.write(threw.thrown(), out);
+            } else if (why instanceof Failure.Rejected && !idempotencyKey().isEmpty()) {
+                out.writeBoolean(true); // it fits later, and must not run on another node
             }
             return;
         }

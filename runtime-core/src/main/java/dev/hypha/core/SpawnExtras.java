@@ -104,10 +104,9 @@ final class SpawnExtras {
     /// The node that may have run this detached call already, and to which it was sent again.
     volatile @Nullable NodeId onlyNode;
 
-    /// The arguments as they were when the call was spawned. Set if the call has waited on this node, because the
-    /// program may have changed them since.
-    @Nullable
-    Object arguments;
+    /// A copy of the arguments as they were when the call was spawned, which no function has got. The program may have
+    /// changed its own since.
+    volatile @Nullable Object arguments;
 
     volatile Progress progress = Progress.NONE;
     volatile @Nullable Checkpoint checkpoint;
@@ -137,17 +136,6 @@ final class SpawnExtras {
         if (checkpoint != null) {
             restored = checkpoint;
         }
-    }
-
-    /// Returns the saved arguments, if there are any. Returns them only once, because the function may
-    /// change them.
-    @Nullable
-    Object takeArguments() {
-        @Nullable Object kept = arguments;
-        if (kept != null) {
-            arguments = null;
-        }
-        return kept;
     }
 
     /// Records the node of a failed attempt. A second failure on one node begins a new round over all nodes.
@@ -233,6 +221,7 @@ final class SpawnExtras {
 
     /// Frees resources after the call has ended. May be called by any thread, and several times.
     synchronized void release() {
+        arguments = null;
         if (deadlineTimer != null) {
             deadlineTimer.cancel(false);
         }

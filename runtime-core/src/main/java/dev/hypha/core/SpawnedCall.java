@@ -123,6 +123,16 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
     ///
     /// @param scope the time limit of the scope that contains the call, if any
     void start(TimeLimit scope) {
+        node.dispatcher().open().begin();
+        try {
+            begin(scope);
+        } catch (RuntimeException | Error e) {
+            broke(e); // else a drain would wait for it
+            throw e;
+        }
+    }
+
+    private void begin(TimeLimit scope) {
         try {
             call().options().resumedFrom().ifPresent(this::resume);
         } catch (RuntimeException e) {
@@ -177,6 +187,15 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 || call().unit()
                         .filter(version -> node.peers().destinations().units().isIdempotent(version, function.id()))
                         .isPresent();
+    }
+
+    /// Whether another attempt may follow one that has run on this node.
+    boolean mayRunAgain() {
+        return call().options().retry().attempts() > 1 && isIdempotent();
+    }
+
+    boolean hasKey() {
+        return call().options().idempotencyKey().isPresent();
     }
 
     boolean isCancelRequested() {
@@ -285,13 +304,24 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         }
     }
 
-    /// Writes the arguments as they were when the call was spawned. If they cannot have changed, these are the
-    /// current ones.
+    /// The arguments as they were when the call was spawned, unless they are [#encoded].
+    Object arguments() {
+        @Nullable Object saved = known().arguments;
+        return saved == null ? call().arguments() : saved;
+    }
+
+    /// Copies arguments that can change, unless that has been done. It must happen before `spawn` returns if they are
+    /// needed after that.
+    void saveArguments() {
+        FunctionDescriptor<?, R> function = call().function();
+        if (!function.traits().argumentsImmutable() && encoded == null && known().arguments == null && !isDone()) {
+            extras().arguments = origin().isolation().arguments(function, call().arguments());
+        }
+    }
+
     @SuppressWarnings("unchecked") // the call was made with this function's own argument record
     void writeArguments(WireWriter out, @Nullable ValueCodec agreed) {
-        @Nullable Object kept = known().arguments;
-        ((FunctionDescriptor<Object, ?>) call().function())
-                .writeArguments(kept == null ? call().arguments() : kept, origin().writer(out, agreed));
+        ((FunctionDescriptor<Object, ?>) call().function()).writeArguments(arguments(), origin().writer(out, agreed));
     }
 
     /// A unit on the callee has types of its own, on which nothing was agreed.
@@ -365,7 +395,11 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
         @Nullable Object at = target();
         Phase phase = phaseAt(at);
         if (fail(new Failure.TimedOut(phase, timeout()))) {
-            stopAt(at);
+            if (at instanceof LocalExecution here) {
+                here.expire();
+            } else {
+                stopAt(at);
+            }
         }
     }
 
@@ -421,6 +455,11 @@ sealed class SpawnedCall<R> extends AttemptState<R> implements OutgoingFrame, Sp
                 forgetCheckpoint();
             }
         }
+        countEnd();
+    }
+
+    final void countEnd() {
+        node.dispatcher().open().end();
     }
 
     void releaseArguments() {

@@ -28,7 +28,6 @@ final class UndecidedCalls {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeParts node;
-    private final CallsInTransit inTransit;
     private final Map<CallerLink, Broken> broken = new HashMap<>();
     /// The nodes that have certainly ended. Only the logical nodes of one JVM can know that, and they do not return.
     private final Set<NodeId> killed = new HashSet<>();
@@ -46,9 +45,8 @@ final class UndecidedCalls {
         }
     }
 
-    UndecidedCalls(NodeParts node, CallsInTransit inTransit) {
+    UndecidedCalls(NodeParts node) {
         this.node = node;
-        this.inTransit = inTransit;
     }
 
     /// Offers a detached call whose connection has ended.
@@ -79,23 +77,12 @@ final class UndecidedCalls {
         killed.add(callee);
     }
 
-    synchronized boolean isEmpty() {
-        return broken.isEmpty();
-    }
-
     /// Goes on with the calls whose fate has become clear. Called every tick, and when the node has closed.
     synchronized void look() {
         broken.entrySet().removeIf(each -> {
             @Nullable Consumer<SpawnedCall<?>> next = next(each.getKey(), each.getValue());
             if (next != null) {
-                inTransit.begin();
-                Thread.startVirtualThread(() -> {
-                    try {
-                        each.getValue().calls.forEach(next);
-                    } finally {
-                        inTransit.end();
-                    }
-                });
+                Thread.startVirtualThread(() -> each.getValue().calls.forEach(next));
             }
             return next != null;
         });
