@@ -13,6 +13,7 @@ import dev.hypha.rollout.internal.PlanCleaner;
 import dev.hypha.rollout.internal.PlanStore;
 import dev.hypha.rollout.internal.TaskCheckpoints;
 import dev.hypha.rollout.spi.Stage;
+import dev.hypha.testkit.internal.Provokes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -231,6 +232,7 @@ class RolloutsTest extends LocalDriver {
     }
 
     @Test
+    @Provokes("IllegalStateException: as planned")
     void consumerThatFailsAfterItsEffectGetsOnlyThatEventAgain() throws Exception {
         List<Long> deliveries = new CopyOnWriteArrayList<>();
         Set<String> effects = ConcurrentHashMap.newKeySet();
