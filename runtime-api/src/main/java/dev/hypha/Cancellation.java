@@ -44,7 +44,8 @@ public interface Cancellation {
     /// Runs an action when the call is asked to stop, at once if it already is.
     ///
     /// Actions run in their order on a separate thread, before the function is interrupted. After a second it is
-    /// interrupted anyway. An exception of an action is logged.
+    /// interrupted anyway. An exception of an action is logged. They do not run when a waiting durable call is only
+    /// unloaded from memory.
     ///
     /// @param action may block briefly, for example to cancel a statement
     void onRequest(Runnable action);

@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedWorkflowsTest extends WithWorkers {
     private static final Instant BEGIN = Instant.parse("2060-01-01T00:00:00Z");
 
+    private static final String SIMILAR = "{\"approved\": true, \"approvedAt\": \"noon\"}";
+
     /// The forms of `Cron`, with their first times after the 20th of February.
     private static final Map<String, String> SCHEDULES = Map.of(
             "0 18 L * *", "2060-02-29T18:00:00Z",
@@ -159,7 +161,7 @@ class ReleasedWorkflowsTest extends WithWorkers {
                 () -> Durable.current().step("paid", once("another amount")).join());
         durable.signal("blocked", "go", "now");
         awaitRest("blocked", "HYP-DUR-021");
-        durable.operator().signal("doubted", "go", "{\"approved\": true, \"approvedAt\": \"noon\"}");
+        durable.operator().signal("doubted", "go", SIMILAR);
         Await.until(() -> database.count("$waits WHERE value LIKE '%noon%' AND state <> 'open'") == 1);
         awaitStarts("stubborn", 1);
         durable.cancel("stopping");
@@ -203,10 +205,13 @@ class ReleasedWorkflowsTest extends WithWorkers {
             assertTrue(interrupted.contains(kind.name()), kind::name);
         }
         assertEquals("paid done now", join("blocked"));
+        assertTrue(durable.operator().signal("doubted", "go", SIMILAR));
         assertEquals("true", join("doubted"));
         awaitStarts("refund", 1);
         assertHas(assertRefused("HYP-DUR-022", () -> durable.operator().retry("reported")), "the steps 'tell'");
         durable.operator().retry("export");
+        durable.operator().retry("closing"); // the fourth release has not noted which failure escaped
+        assertHas(failureOf("closing").message(), "is broken");
         durable.operator().forceRetry("closing");
         assertEquals("broken done", join("closing"));
         Submitted<String> declined = durable.find("declined", String.class).orElseThrow();

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,14 @@ class StoppedWaitsTest extends WithWorkers {
         }
         seen.add(kind + " goes on");
         return Durable.current().submit("charge", once("charge")).id();
+    }
+
+    private String trialAfterSlowSteps(CountDownLatch hurry) throws InterruptedException {
+        for (int i = 0; i < 100; i++) {
+            Durable.current().step("step " + i, once("step"), Start.after(FOR_EVER));
+            boolean unusedHurries = hurry.await(300, TimeUnit.MILLISECONDS);
+        }
+        return trial(WaitKind.SLEEP);
     }
 
     private CountDownLatch takeTheSlot() {
@@ -104,14 +113,11 @@ class StoppedWaitsTest extends WithWorkers {
     @Test
     void aCancelThatComesWhileTheParentRunsAgainWaitsUntilItIsBack() throws Exception {
         start();
-        submitParent("parent", () -> trial(WaitKind.SLEEP));
+        submitParent("parent", () -> trialAfterSlowSteps(new CountDownLatch(0)));
         awaitRest("parent", "trial'");
         deploy();
         CountDownLatch replay = new CountDownLatch(1);
-        scripts.define("parent", () -> {
-            replay.await();
-            return trial(WaitKind.SLEEP);
-        });
+        scripts.define("parent", () -> trialAfterSlowSteps(replay));
         seen.clear();
         int starts = scripts.starts("parent");
         advance(ofDays(2));
@@ -165,14 +171,52 @@ class StoppedWaitsTest extends WithWorkers {
     }
 
     @Test
-    void theDeadlineOfAParkedParentInterruptsItsWait() throws Exception {
+    void aWokenParentThatSkipsItsWaitGetsItsCancel() throws Exception {
+        start();
+        submitParent("parent", () -> trial(WaitKind.SLEEP));
+        awaitRest("parent", "trial'");
+        deploy();
+        var _ = hold("parent");
+        int starts = scripts.starts("parent");
+        advance(ofDays(2));
+        awaitStarts("parent", starts + 1);
+
+        assertTrue(durable.cancel("parent"));
+
+        assertInstanceOf(Failure.Cancelled.class, failureOf("parent"));
+    }
+
+    @Test
+    void theDeadlineOfAParkedParentAlsoLimitsItsWorkAfterTheWait() throws Exception {
         waitingBytes = 0;
         start();
+        scripts.define("parent", () -> {
+            seen.add(signal("go"));
+            return new CompletableFuture<String>().get();
+        });
+        durable.submit("parent", repeatable("parent").within(ofHours(1)));
+        awaitRest("parent", "'go'");
+        durable.signal("parent", "go", "now");
+        Await.until(() -> !seen.isEmpty());
+
+        advance(ofHours(2));
+
+        assertInstanceOf(Failure.TimedOut.class, failureOf("parent"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDeadlineOfAParkedParentInterruptsItsWait(boolean signalFollows) throws Exception {
+        waitingBytes = 0;
+        start(1, _ -> {});
         scripts.define("parent", () -> trial(WaitKind.SIGNAL));
         durable.submit("parent", repeatable("parent").within(ofHours(1)));
         awaitRest("parent", "trial'");
+        CountDownLatch busy = takeTheSlot();
 
         advance(ofHours(2));
+        durable.signal("parent", signalFollows ? "trial" : "other", "yes");
+        busy.countDown();
 
         assertInstanceOf(Failure.TimedOut.class, failureOf("parent"));
         assertEquals(List.of("SIGNAL DEADLINE"), seen);

@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the store keeps of a failure, and what a retry asks again.
 @Timeout(180)
@@ -39,54 +37,49 @@ class StoredFailuresTest extends WithWorkers {
         join(id);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"retry", "force", "attempt"})
-    void aRetryAsksAgainOnlyForTheOutcomeThatHasEscaped(String how) throws Exception {
+    @Test
+    void onlyAForcedRetryAsksAgainForTheReportedFailuresThatHaveEscaped() throws Exception {
         start();
-        failAlways("handled");
-        failAlways("export");
-        scripts.define("closing", () -> {
+        List<String> calls = List.of("handled", "export", "beside");
+        calls.forEach(this::failAlways);
+        Submitted<String> closing = submitParent("closing", () -> {
             Durable own = Durable.current();
             boolean failed = own.submit("handled", once("handled")).outcome() instanceof Outcome.Failed;
+            Submitted<String> export = own.submit("export", once("export"));
+            Outcome<String> beside = own.submit("beside", once("beside")).outcome();
             try {
-                return failed + " " + own.submit("export", once("export")).join();
+                return failed + " " + export.join() + " " + beside.orThrow();
             } catch (CallFailedException e) {
                 step("tell");
                 throw e;
             }
         });
-        durable.submit(
-                "closing",
-                repeatable("closing").retrying(new RetryPolicy(how.equals("attempt") ? 2 : 1, ofDays(1), ofDays(1))));
-        var _ = Await.value(() -> describe("closing").status(), it -> it.state().hasEnded() || it.attempt() == 2);
-        repair("handled");
-        repair("export");
-
-        switch (how) {
-            case "retry" -> durable.operator().retry("closing");
-            case "force" -> durable.operator().forceRetry("closing");
-            default -> advance(ofDays(2));
+        closing.outcome();
+        for (String each : calls) {
+            repair(each);
         }
 
-        assertEquals("true mended", join("closing"));
+        closing.retry();
+        assertHas(failureOf("closing").message(), "export is broken");
+        durable.operator().forceRetry("closing");
+        assertEquals("true mended mended", closing.join());
     }
 
     @Test
-    void aForcedRetryAsksAgainForAllFailuresIfNoneHasEscaped() throws Exception {
+    void aForcedRetryKeepsAFailureThatWasHandled() throws Exception {
         start();
-        failAlways("export");
-        submitParent("closing", () -> {
-                    if (Durable.current().submit("export", once("export")).outcome() instanceof Outcome.Failed) {
-                        throw new IOException(step("tell"));
-                    }
-                    return "closed";
+        failAlways("courier");
+        submitParent("order", () -> {
+                    boolean failed =
+                            Durable.current().submit("courier", once("courier")).outcome() instanceof Outcome.Failed;
+                    throw new IOException(step(failed ? "post" : "pack"));
                 })
                 .outcome();
-        repair("export");
+        repair("courier");
 
-        durable.operator().forceRetry("closing");
+        durable.operator().forceRetry("order");
 
-        assertEquals("closed", join("closing"));
+        assertHas(failureOf("order").message(), "post done");
     }
 
     @Test

@@ -115,7 +115,7 @@ record CallWait(Requester requester, long seq, String id) {
                             ending.result().isEmpty());
         }
         if (!isStep && ending.failure().isPresent()) {
-            parent.journal().answeredFailure(seq, question, known.orElseGet(() -> Answer.of(ending)));
+            parent.journal().failedCalls().answered(seq, question);
         }
         return Optional.of(ending.equals(STEP_ENDED) ? awaitAnew(parent, "", Optional.empty()) : ending)
                 .filter(Queries.Ending::ended);

@@ -70,7 +70,7 @@ final class StoredCall<R> implements Submitted<R> {
         }
         if (outcome.orElse(null) instanceof Outcome.Failed<R> failed) {
             if (!current.equals(stepOf)) {
-                parent.journal().sawCallFail(end.seq(), failed);
+                parent.journal().failedCalls().saw(end.seq(), failed);
             }
             if (failed.failure() instanceof Failure.Cancelled) {
                 parent.throwIfCancelled();

@@ -21,11 +21,26 @@ public final class Answers {
             return new Entry(run.seq(), "answer", question, Json.write(answer));
         }
 
+        /// The same answer for the current attempt only. Workers of the fourth release do not read this kind, so they
+        /// build nothing on it.
+        public Entry provisional() {
+            return new Entry(seq, "provisional", name, value);
+        }
+
+        public boolean isProvisional() {
+            return kind.equals("provisional");
+        }
+
         /// The parent has acted after it saw a step fail.
         ///
         /// @param lastStep the number of the newest step that it had then
         public static Entry failure(RunId run, long step, long lastStep) {
             return new Entry(run.seq(), "failure", String.valueOf(step), String.valueOf(lastStep));
+        }
+
+        /// The failure in an answer has ended the parent.
+        public static Entry escaped(RunId run, String question) {
+            return new Entry(run.seq(), "escaped", question, "");
         }
 
         /// The parent has submitted a call, which it must know beyond the retention.
@@ -34,49 +49,31 @@ public final class Answers {
         }
     }
 
-    /// An answer of an earlier run.
-    ///
-    /// @param isOfAttempt whether the next attempt asks again; the row's state is `attempt` then
-    public record Stored(Entry entry, boolean isOfAttempt) {}
-
     Answers(Database database) {
         this.database = database;
     }
 
     /// The answers of a parent, by their questions.
-    public Map<String, Stored> of(long parent) {
-        return database.read(sql -> read(sql, parent)).stream()
-                .collect(Collectors.toMap(each -> each.entry.name, each -> each));
-    }
-
-    private static List<Stored> read(Sql sql, long parent) throws SQLException {
-        return sql.query(
-                "SELECT name, value, state FROM $waits WHERE seq = ? AND kind = 'answer'",
-                row -> new Stored(
-                        new Entry(parent, "answer", row.getString("name"), Sql.text(row, "value")),
-                        row.getString("state").equals("attempt")),
-                parent);
+    public Map<String, Entry> of(long parent) {
+        return database
+                .read(sql -> sql.query(
+                        "SELECT kind, name, value FROM $waits WHERE seq = ? AND kind IN ('answer', 'provisional')",
+                        row -> new Entry(parent, row.getString(1), row.getString(2), Sql.text(row, "value")),
+                        parent))
+                .stream()
+                .collect(
+                        Collectors.toMap(Entry::name, each -> each, (one, other) -> one.isProvisional() ? other : one));
     }
 
     /// Returns false if this is not the current run, or another run has stored another answer.
     public boolean add(RunId run, List<Entry> entries) {
-        return write(run, entries, "open");
-    }
-
-    /// Like [#add], for answers that end with the attempt, even if they were stored for good.
-    public boolean addForAttempt(RunId run, List<Entry> entries) {
-        return write(run, entries, "attempt");
-    }
-
-    private boolean write(RunId run, List<Entry> entries, String state) {
         return database.briefly(sql -> {
             for (Entry each : entries) {
                 if (sql.update("""
-                        INSERT INTO $waits (seq, kind, name, value, state) SELECT ?, ?, ?, ?, ? FROM $queue WHERE {run}
-                        ON CONFLICT (seq, kind, name) DO UPDATE
-                        SET value = COALESCE($waits.value, excluded.value), state = excluded.state
+                        INSERT INTO $waits (seq, kind, name, value) SELECT ?, ?, ?, ? FROM $queue WHERE {run}
+                        ON CONFLICT (seq, kind, name) DO UPDATE SET value = COALESCE($waits.value, excluded.value)
                         WHERE $waits.kind <> 'answer' OR $waits.value = excluded.value
-                        """, each.seq, each.kind, each.name, each.value, state, run.seq(), run.token()) == 0) {
+                        """, each.seq, each.kind, each.name, each.value, run.seq(), run.token()) == 0) {
                     return false;
                 }
             }
@@ -84,38 +81,21 @@ public final class Answers {
         });
     }
 
-    /// Drops the time limits and answers of the last attempt. A call without steps and waits asks everything anew.
+    /// Drops what held only for the last attempt. A call without steps and waits asks everything anew.
     static void beginAttempt(Sql sql, long seq) throws SQLException {
         sql.update("""
-                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked') OR state = 'attempt' OR (kind = 'answer'
+                DELETE FROM $waits WHERE seq = ? AND (kind IN ('deadline', 'blocked', 'provisional', 'escaped') OR (kind = 'answer'
                     AND NOT EXISTS (SELECT 1 FROM $calls WHERE parent = ?)
                     AND NOT EXISTS (SELECT 1 FROM $waits WHERE seq = ? AND kind IN ('sleep', 'signal', 'first'))))
                 """, seq, seq, seq);
     }
 
-    /// Lets a failed parent ask again for all calls that it has seen fail, unless it is known which failure has ended
-    /// it. That is unknown if it threw an exception without a cause, or ran on the fourth release.
-    static void forgetFailures(Sql sql, long seq) throws SQLException {
-        if (!sql.exists("SELECT 1 FROM $outcomes WHERE seq = ? AND state = 'FAILED' AND cause IS NULL", seq)) {
-            return;
-        }
-        List<Stored> failures =
-                read(sql, seq).stream().filter(Answers::isFailure).toList();
-        if (failures.stream().noneMatch(Stored::isOfAttempt)) {
-            for (Stored each : failures) {
-                sql.update("DELETE FROM $waits WHERE seq = ? AND kind = 'answer' AND name = ?", seq, each.entry.name);
-            }
-        }
-    }
-
-    private static boolean isFailure(Stored answer) {
-        try {
-            Queries.Ending ending =
-                    Json.read(Json.read(answer.entry.value, Answer.class).json(), Queries.Ending.class);
-            return ending.ended() && ending.failure().isPresent();
-        } catch (IllegalArgumentException e) {
-            return false; // it answers another kind of question
-        }
+    /// Lets a parent ask again for the outcomes that have ended it, although it has acted on them.
+    static void forgetEscaped(Sql sql, long seq) throws SQLException {
+        sql.update("""
+                DELETE FROM $waits WHERE seq = ? AND kind = 'answer'
+                    AND name IN (SELECT name FROM $waits WHERE seq = ? AND kind = 'escaped')
+                """, seq, seq);
     }
 
     /// Turns those of some expired calls whose submitter may still run into steps of it, which frees their ids.

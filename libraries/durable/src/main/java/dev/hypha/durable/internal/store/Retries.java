@@ -56,7 +56,7 @@ public final class Retries {
                 long next = calls.remove();
                 calls.addAll(stepsToFollow(sql, next, id, force));
                 if (force) {
-                    Answers.forgetFailures(sql, next);
+                    Answers.forgetEscaped(sql, next);
                 }
                 revive(sql, next, id);
             }

@@ -40,7 +40,7 @@ public final class Waits {
         READ,
         /// The call has got an exception instead. While it is a dead letter, another value may replace this one.
         UNREADABLE,
-        /// It looks misspelt. With `durable.strict-signals` it blocks the call until it is replaced.
+        /// It looked misspelt to a worker with strict signals, and blocks the call until it is replaced.
         DOUBTED,
         /// It was doubted, and sent again.
         CONFIRMED

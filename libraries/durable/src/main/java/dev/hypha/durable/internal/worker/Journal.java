@@ -1,7 +1,5 @@
 package dev.hypha.durable.internal.worker;
 
-import dev.hypha.Outcome;
-import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Answer;
 import dev.hypha.durable.internal.data.Errors;
@@ -16,10 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +37,8 @@ public final class Journal {
     /// Those of the pending answers that another run of this attempt might not get again.
     private final List<Answers.Entry> changeable = new ArrayList<>();
 
-    /// The answers that say that a call other than a step has failed, by its number.
-    private final Map<Long, List<Answers.Entry>> failedOutcomes = new ConcurrentHashMap<>();
-
-    private final SeenFailures failedCalls = new SeenFailures();
-    private @Nullable Map<String, Answers.Stored> earlier;
+    private final FailedCalls failedCalls = new FailedCalls();
+    private @Nullable Map<String, Answers.Entry> earlier;
 
     Journal(Parent parent, Run run) {
         this.parent = parent;
@@ -68,10 +60,13 @@ public final class Journal {
             earlier = parent.insisting(
                     store -> Optional.of(store.answers().of(run.runId().seq())));
         }
-        Optional<Answers.Stored> stored = Optional.ofNullable(earlier.remove(question));
-        stored.filter(Answers.Stored::isOfAttempt).ifPresent(it -> pending.add(it.entry()));
+        Optional<Answers.Entry> stored = Optional.ofNullable(earlier.remove(question));
         try {
-            return stored.map(it -> Json.read(it.entry().value(), Answer.class));
+            Optional<Answer> answer = stored.map(it -> Json.read(it.value(), Answer.class));
+            if (stored.filter(Answers.Entry::isProvisional).isPresent()) {
+                keep(question, answer.orElseThrow(), false);
+            }
+            return answer;
         } catch (IllegalArgumentException e) {
             throw parent.block("the stored answer " + question + " is damaged. Restore it, or cancel the call");
         }
@@ -81,34 +76,19 @@ public final class Journal {
     public synchronized void keep(String question, Answer answer, boolean mayChange) {
         pending.add(Answers.Entry.answer(run.runId(), question, answer));
         if (mayChange) {
-            changeable.add(pending.getLast());
+            changeable.add(pending.getLast().provisional());
         }
     }
 
-    /// Notes an answer that says that a call has failed which is no step.
-    public void answeredFailure(long call, String question, Answer answer) {
-        failedOutcomes
-                .computeIfAbsent(call, _ -> new CopyOnWriteArrayList<>())
-                .add(Answers.Entry.answer(run.runId(), question, answer));
-    }
-
-    /// Notes what the function has got for such an answer.
-    public void sawCallFail(long call, Outcome.Failed<?> outcome) {
-        failedCalls.add(call, outcome);
-    }
-
-    /// The answers with the failure that the function has let escape. That call may be repaired, so the next attempt
-    /// must ask again.
-    List<Answers.Entry> escapedIn(ThrowableData thrown) {
-        OptionalLong call = failedCalls.causeOf(thrown);
-        return call.isEmpty() ? List.of() : failedOutcomes.getOrDefault(call.getAsLong(), List.of());
+    public FailedCalls failedCalls() {
+        return failedCalls;
     }
 
     /// Lets another run of this attempt take the same way to a wait for a call.
     public synchronized void storeForAttempt() throws InterruptedException {
         if (!changeable.isEmpty()) {
             var _ = parent.insisting(store ->
-                    Optional.of(store).filter(_ -> store.answers().addForAttempt(run.runId(), changeable)));
+                    Optional.of(store).filter(_ -> store.answers().add(run.runId(), changeable)));
             changeable.clear();
         }
     }
@@ -132,6 +112,7 @@ public final class Journal {
 
     /// Also stores which failures the function has seen, so that a retry does not erase them.
     synchronized void storeBeforeChange() throws InterruptedException {
+        failedCalls.acted();
         pending.addAll(failures.values());
         failures.clear();
         store();
@@ -152,6 +133,9 @@ public final class Journal {
         }
         try {
             parent.begin(subject);
+            if (changes) {
+                failedCalls.acted();
+            }
             String question = question(subject);
             if (earlier == null && joined.isPresent()) {
                 earlier = joined.get().store().answers().of(run.runId().seq());

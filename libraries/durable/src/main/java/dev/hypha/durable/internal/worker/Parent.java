@@ -9,7 +9,6 @@ import dev.hypha.durable.internal.data.Names;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Report;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -115,10 +114,16 @@ public final class Parent {
         }
     }
 
-    /// Enters a wait, before its conditions are checked. If the call was cancelled while it was parked here, that
-    /// counts, whatever has come since.
+    /// Enters a wait, before its conditions are checked. If the call was cancelled or timed out while it was parked
+    /// here, that counts, whatever has come since.
     public void enterWait(String reason) throws InterruptedException {
-        run.replay().enters(reason);
+        if (run.replay().endsIn(reason)) {
+            run.replay().end();
+            long kept = keptDeadline();
+            if (kept < Millis.MAX && kept > runs.firstStoreTime()) { // else it may have passed while no worker ran
+                run.expireAt(kept);
+            }
+        }
         run.throwIfStopped();
     }
 
@@ -205,11 +210,16 @@ public final class Parent {
     public void await(String reason, Wake wake, long seen) throws InterruptedException {
         run.replay().end();
         run.throwIfStopped();
-        long until = Math.min(wake.until(), checkKeptDeadline());
+        long kept = keptDeadline();
+        if (kept <= runs.storeTime()) {
+            run.expireAt(kept);
+            run.throwIfStopped();
+        }
+        long until = Math.min(wake.until(), kept);
         deadline = TaskContext.current().remaining().stream()
                 .mapToLong(left -> runs.storeTime() + Millis.of(left))
                 .findFirst();
-        Runs.Timer timer = runs.setTimer(until, run);
+        Runs.Timer timer = runs.setTimer(until, run::notice);
         try {
             var _ = run.waiting(
                     wake.atTheLatest(until).atTheLatest(deadline.orElse(until)).write(reason), () -> {
@@ -234,16 +244,9 @@ public final class Parent {
     }
 
     /// Leaving memory does not prolong `within`.
-    private long checkKeptDeadline() throws InterruptedException {
-        Optional<Duration> within = run.call().timeout();
-        long kept = within.isEmpty()
+    private long keptDeadline() throws InterruptedException {
+        return run.call().timeout().isEmpty()
                 ? Millis.MAX
                 : insisting(store -> Optional.of(store.waits().deadline(run.runId())));
-        if (runs.storeTime() >= kept) {
-            run.expire(new RunEnding(run, false, false)
-                    .reportOf(new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, within.orElseThrow())));
-            run.throwIfStopped();
-        }
-        return kept;
     }
 }

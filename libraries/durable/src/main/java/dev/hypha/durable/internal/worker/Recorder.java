@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Writes what the runs of a worker report, in batches. What the store has not confirmed is kept and written again.
@@ -101,21 +100,16 @@ final class Recorder {
         return new Effects(freedKeys, requeued, ran, notStarted);
     }
 
-    /// Precedes the report, after which the next attempt may begin.
+    /// Precedes the report, after which an operator may retry the call.
     private static void recordEscaped(DurableStore store, Runs.Ended ended) {
-        @Nullable
-        Failure failure = switch (ended.report()) {
-            case Report.Failed it -> it.failure();
-            case Report.Retried it -> it.failure();
-            default -> null;
-        };
-        if (!(failure instanceof Failure.Threw threw)) {
+        if (!(ended.report() instanceof Report.Failed failed && failed.failure() instanceof Failure.Threw threw)) {
             return;
         }
-        List<Answers.Entry> escaped = ended.run().parent().journal().escapedIn(threw.thrown());
+        List<Answers.Entry> escaped = ended.run().parent().journal().failedCalls().escapedIn(threw.thrown()).stream()
+                .map(question -> Answers.Entry.escaped(failed.run(), question))
+                .toList();
         try {
-            boolean unusedCurrent = escaped.isEmpty()
-                    || store.answers().addForAttempt(ended.run().runId(), escaped);
+            boolean unusedCurrent = escaped.isEmpty() || store.answers().add(failed.run(), escaped);
         } catch (DurableException e) {
             if (!Errors.isLocked(e)) { // a transaction that the function has left open must not stop the worker
                 throw e;

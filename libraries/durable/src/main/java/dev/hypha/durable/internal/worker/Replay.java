@@ -2,6 +2,8 @@ package dev.hypha.durable.internal.worker;
 
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,23 +13,26 @@ import java.util.concurrent.TimeUnit;
 /// A cancel is held back until the function is there, so that it meets the same `catch` as in memory. The reason in
 /// the column `waiting` names that wait. A function that takes another way gets its cancel before it does anything new.
 final class Replay {
-    /// How long a cancel that comes during the replay waits for it. The function may have taken another way, on which
-    /// it asks nothing of the store.
-    private static final long PATIENCE_SECONDS = 10;
+    // A function that repeats no step for this long has probably taken another way. A run that began with its cancel
+    // gets longer, because all of its own code before the wait is still to come.
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PATIENCE_FROM_START = Duration.ofSeconds(10);
 
     private final Optional<String> parkedIn;
-    private final boolean cancelledWhileParked;
     private final Runnable cancel;
     private boolean over;
     private boolean holdsCancel;
+    private volatile boolean hasProgressed;
 
     /// @param cancel interrupts the function
     Replay(Claim claim, Runnable cancel) {
         this.parkedIn = claim.waiting().filter(it -> !Wake.read(it).blocked());
-        this.cancelledWhileParked = claim.cancelledWhileParked();
         this.cancel = cancel;
-        this.holdsCancel = cancelledWhileParked;
-        this.over = parkedIn.isEmpty() && !cancelledWhileParked;
+        this.holdsCancel = claim.cancelledWhileParked();
+        this.over = parkedIn.isEmpty() && !holdsCancel;
+        if (holdsCancel) {
+            endWithoutProgress(PATIENCE_FROM_START);
+        }
     }
 
     /// Passes a cancel on, now or at the end of the replay.
@@ -35,8 +40,7 @@ final class Replay {
         synchronized (this) {
             if (!over) {
                 if (!holdsCancel) {
-                    CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                            .execute(this::end);
+                    endWithoutProgress(PATIENCE);
                 }
                 holdsCancel = true;
                 return;
@@ -45,11 +49,29 @@ final class Replay {
         cancel.run();
     }
 
-    /// Notes that the function enters a wait, which may be over already.
-    void enters(String reason) {
-        if (!isOver() && parkedIn.filter(it -> Wake.hasReason(it, reason)).isPresent()) {
+    private void endWithoutProgress(Duration time) {
+        hasProgressed = false;
+        WeakReference<Replay> replay = new WeakReference<>(this); // the timer must not keep an ended run in memory
+        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> Optional.ofNullable(replay.get()).ifPresent(it -> it.checkProgress(time)));
+    }
+
+    private void checkProgress(Duration time) {
+        if (hasProgressed) {
+            endWithoutProgress(time);
+        } else {
             end();
         }
+    }
+
+    /// Notes that the function has repeated a step.
+    void progress() {
+        hasProgressed = true;
+    }
+
+    /// Whether a wait is the one that ends the replay.
+    boolean endsIn(String reason) {
+        return !isOver() && parkedIn.filter(it -> Wake.hasReason(it, reason)).isPresent();
     }
 
     /// Notes that the function is where it was, or does something new.
@@ -70,7 +92,7 @@ final class Replay {
 
     /// Whether the function only runs to get its cancel, and has not got it. It must neither change anything nor
     /// succeed.
-    boolean onlyAwaitsCancel() {
-        return cancelledWhileParked && !isOver();
+    synchronized boolean onlyAwaitsCancel() {
+        return holdsCancel && !over;
     }
 }

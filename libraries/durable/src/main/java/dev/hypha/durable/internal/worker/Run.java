@@ -46,6 +46,7 @@ public final class Run implements StoredRun {
 
     private volatile @Nullable Control control;
     private volatile Stop stop = Stop.NONE;
+    private volatile Optional<Runs.Timer> expiry = Optional.empty();
     private volatile Optional<Integer> checkpointHash = Optional.empty();
 
     // Guarded by this.
@@ -223,8 +224,16 @@ public final class Run implements StoredRun {
         request(Stop.SUSPEND, Optional.of(report));
     }
 
-    void expire(Report report) {
-        request(Stop.EXPIRE, Optional.of(report));
+    /// Ends the run at the deadline of an earlier one, by the store's clock.
+    void expireAt(long deadline) {
+        Failure timedOut = new Failure.TimedOut(
+                Failure.TimedOut.Phase.RUNNING, call().timeout().orElseThrow());
+        Runnable expire = () -> request(Stop.EXPIRE, Optional.of(new RunEnding(this, false, false).reportOf(timedOut)));
+        if (deadline <= runs.storeTime()) {
+            expire.run();
+        } else {
+            expiry = Optional.of(runs.setTimer(deadline, expire));
+        }
     }
 
     /// Lets a parent leave memory, if it still waits, and for nothing but the store.
@@ -464,6 +473,7 @@ public final class Run implements StoredRun {
     }
 
     private void end(Report report) {
+        expiry.ifPresent(runs::cancel);
         int freed;
         synchronized (this) {
             if (over) {

@@ -40,6 +40,7 @@ final class Runs {
     private final AtomicLong timerNumbers = new AtomicLong();
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile long storeTime;
+    private volatile long firstStoreTime = Millis.MAX;
     private volatile boolean collecting;
     private volatile boolean retired;
     private volatile boolean stopped;
@@ -47,13 +48,13 @@ final class Runs {
     /// A run whose report is not recorded yet.
     record Ended(Run run, Report report) {}
 
-    /// Wakes a run at a time of the store's clock.
-    record Timer(long expires, long number, Run run) {}
+    /// Runs a quick action at a time of the store's clock.
+    record Timer(long expires, long number, Runnable action) {}
 
     Runs(WorkerContext context, Alarm alarm) {
         this.context = context;
         this.alarm = alarm;
-        this.budget = new WaitingBudget<>(context.waitingBytes(), context.concurrency(), Heap::isShort);
+        this.budget = new WaitingBudget<>(context.waitingBytes(), Heap::isShort);
         this.warnings = new RunWarnings(context);
         this.slots = new Semaphore(context.concurrency(), true);
     }
@@ -184,8 +185,8 @@ final class Runs {
 
     // ---- timers
 
-    Timer setTimer(long expires, Run run) {
-        Timer timer = new Timer(expires, timerNumbers.incrementAndGet(), run);
+    Timer setTimer(long expires, Runnable action) {
+        Timer timer = new Timer(expires, timerNumbers.incrementAndGet(), action);
         if (expires < Millis.MAX) {
             timers.add(timer);
             alarm.ring();
@@ -207,7 +208,15 @@ final class Runs {
         return storeTime;
     }
 
+    /// When this worker first heard from the store.
+    long firstStoreTime() {
+        return firstStoreTime;
+    }
+
     void fireTimers(long now) {
+        if (firstStoreTime == Millis.MAX) {
+            firstStoreTime = now;
+        }
         storeTime = now;
         for (Iterator<Timer> all = timers.iterator(); all.hasNext(); ) {
             Timer each = all.next();
@@ -215,7 +224,7 @@ final class Runs {
                 return;
             }
             all.remove();
-            each.run().notice();
+            each.action().run();
         }
     }
 }

@@ -69,6 +69,8 @@ public final class Steps {
                 parent.insisting(store -> store.submissions().step(run.runId(), step));
         if (stored.earlier().isEmpty()) {
             run.replay().end();
+        } else {
+            run.replay().progress();
         }
         parent.mayHold(step.call().arguments().size());
         numbers.put(name, stored.seq());

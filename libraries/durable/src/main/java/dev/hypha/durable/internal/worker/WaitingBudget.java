@@ -3,8 +3,8 @@ package dev.hypha.durable.internal.worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// - What a parent certainly holds always counts. Beyond the budget, those that have waited longest leave.
 /// - The results that it has read may be garbage by now, so they count only while the heap is short. Then those with
 ///   the most leave.
-/// - A parent that goes from step to step would read all its results again at each. So the results of as many such
-///   parents as may run at once do not count during the first minute of a wait.
+/// - A parent that goes from step to step would read all its results again at each. So the largest such parent stays
+///   during the first minute of a wait. One must fit into the heap anyway, but several might not.
 ///
 /// @param <P> a parent
 final class WaitingBudget<P> {
@@ -28,13 +28,10 @@ final class WaitingBudget<P> {
     private static final long STEPPING_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final long bytesMax;
-    private final int steppingMax;
     private final BooleanSupplier heapIsShort;
     private final SequencedMap<P, Waiter<P>> waiting = new LinkedHashMap<>();
 
-    // Each waiter is in one of these two.
-    private final SequencedSet<Waiter<P>> stepping = new LinkedHashSet<>();
-    private final SequencedSet<Waiter<P>> counted = new TreeSet<>(
+    private final SequencedSet<Waiter<P>> largestFirst = new TreeSet<>(
             Comparator.<Waiter<P>>comparingLong(each -> -each.size.resultBytes).thenComparingLong(Waiter::number));
 
     private long heldBytes;
@@ -50,9 +47,8 @@ final class WaitingBudget<P> {
 
     private record Waiter<P>(P parent, Size size, long sinceNanos, long number) {}
 
-    WaitingBudget(long bytesMax, int steppingMax, BooleanSupplier heapIsShort) {
+    WaitingBudget(long bytesMax, BooleanSupplier heapIsShort) {
         this.bytesMax = bytesMax;
-        this.steppingMax = steppingMax;
         this.heapIsShort = heapIsShort;
     }
 
@@ -65,44 +61,49 @@ final class WaitingBudget<P> {
         Waiter<P> added = new Waiter<>(parent, size, nowNanos, numbers++);
         waiting.put(parent, added);
         heldBytes += size.heldBytes;
-        if (size.results >= STEPPING_RESULTS && stepping.size() < steppingMax) {
-            stepping.add(added);
-        } else {
-            count(added);
-        }
+        largestFirst.add(added);
+        resultBytes += size.resultBytes;
         return trim(nowNanos);
-    }
-
-    private void count(Waiter<P> waiter) {
-        counted.add(waiter);
-        resultBytes += waiter.size.resultBytes;
     }
 
     /// Returns the parents that must leave, as time passes and the heap fills.
     synchronized List<P> trim(long nowNanos) {
-        while (!stepping.isEmpty() && nowNanos - stepping.getFirst().sinceNanos >= STEPPING_NANOS) {
-            count(stepping.removeFirst());
-        }
         List<P> leaving = new ArrayList<>();
         while (heldBytes > bytesMax) {
             leaving.add(waiting.sequencedKeySet().getFirst());
             remove(leaving.getLast());
         }
         if (heldBytes + resultBytes > bytesMax && heapIsShort.getAsBoolean()) {
-            while (heldBytes + resultBytes > bytesMax) {
-                leaving.add(counted.getFirst().parent);
-                remove(leaving.getLast());
-            }
+            List<P> largest = largestBeyondBudget(nowNanos);
+            largest.forEach(this::remove);
+            leaving.addAll(largest);
         }
         return leaving;
+    }
+
+    private List<P> largestBeyondBudget(long nowNanos) {
+        List<P> found = new ArrayList<>();
+        long excess = heldBytes + resultBytes - bytesMax;
+        boolean hasSpared = false;
+        for (Iterator<Waiter<P>> all = largestFirst.iterator(); excess > 0; ) {
+            Waiter<P> each = all.next();
+            excess -= each.size.resultBytes;
+            if (!hasSpared && each.size.results >= STEPPING_RESULTS && nowNanos - each.sinceNanos < STEPPING_NANOS) {
+                hasSpared = true;
+            } else {
+                excess -= each.size.heldBytes;
+                found.add(each.parent);
+            }
+        }
+        return found;
     }
 
     synchronized void remove(P parent) {
         @Nullable Waiter<P> removed = waiting.remove(parent);
         if (removed != null) {
             heldBytes -= removed.size.heldBytes;
-            stepping.remove(removed);
-            resultBytes -= counted.remove(removed) ? removed.size.resultBytes : 0;
+            resultBytes -= removed.size.resultBytes;
+            largestFirst.remove(removed);
         }
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class WaitingBudgetTest {
     private boolean heapIsShort;
-    private final WaitingBudget<String> budget = new WaitingBudget<>(100, 1, () -> heapIsShort);
+    private final WaitingBudget<String> budget = new WaitingBudget<>(100, () -> heapIsShort);
 
     private List<String> add(String parent, long held, long resultBytes, int results) {
         return budget.add(parent, new WaitingBudget.Size(held, resultBytes, results), 0);
@@ -41,11 +41,12 @@ class WaitingBudgetTest {
     }
 
     @Test
-    void asManyAsMayRunGoFromStepToStepInAShortHeapUntilOneWaitsLong() {
+    void onlyTheLargestGoesFromStepToStepInAShortHeapUntilItWaitsLong() {
         heapIsShort = true;
+        add("tiny", 10, 1, 50);
 
         assertEquals(List.of(), add("first", 10, 500, 50));
-        assertEquals(List.of("second"), add("second", 10, 500, 50));
+        assertEquals(List.of("second"), add("second", 10, 400, 50));
         assertEquals(List.of(), budget.trim(Duration.ofSeconds(59).toNanos()));
         assertEquals(List.of("first"), budget.trim(Duration.ofSeconds(60).toNanos()));
     }
