@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import org.apache.fory.context.WriteContext;
 import org.apache.fory.resolver.TypeResolver;
-import org.apache.fory.serializer.collection.CollectionSerializer;
 
 /// Writes collections of a class, and those of other classes for which it is a [substitute][StandIns].
 ///
@@ -14,9 +13,9 @@ import org.apache.fory.serializer.collection.CollectionSerializer;
 /// written before the elements.
 ///
 /// @param <T> the class
-final class CollectionViewSerializer<T extends Collection<?>> extends CollectionSerializer<T> {
+final class CollectionViewSerializer<T extends Collection<?>> extends NullElementsSerializer<T> {
     CollectionViewSerializer(TypeResolver types, Class<T> type) {
-        super(types, type, true);
+        super(types, type);
     }
 
     @Override

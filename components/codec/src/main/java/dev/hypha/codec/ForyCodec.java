@@ -37,6 +37,7 @@ public final class ForyCodec implements ValueCodec {
     private final EnginePool<Decoder> decoders;
     private final Shapes shapes;
     private final Gauge gauge;
+    private final ContextLoader loader;
     private final PreparedTypes written = new PreparedTypes();
     private final PreparedTypes read = new PreparedTypes();
     private volatile @Nullable FixedForms fixedForms;
@@ -66,6 +67,7 @@ public final class ForyCodec implements ValueCodec {
         standIns = new StandIns(types);
         shapes = new Shapes(types);
         gauge = new Gauge(types, shapes, limits);
+        loader = new ContextLoader(types);
         ForyFactory factory = new ForyFactory(types, standIns, limits, generatesCode, unloadable);
         Nesting[] nestings = new Nesting[CODEC_NESTING_MAX + 1];
         for (int level = 0; level < nestings.length; level++) {
@@ -166,6 +168,7 @@ public final class ForyCodec implements ValueCodec {
     private void generateCode(List<Class<?>> classes) {
         Encoder encoder = encoders.take(0);
         Decoder decoder = decoders.take(0);
+        ClassLoader before = loader.enter();
         try {
             for (Class<?> type : classes) {
                 decoder.learn(encoder.header(type));
@@ -177,6 +180,7 @@ public final class ForyCodec implements ValueCodec {
             decoder.spoil();
             throw e;
         } finally {
+            loader.leave(before);
             encoders.give(encoder);
             decoders.give(decoder);
         }
@@ -270,10 +274,12 @@ public final class ForyCodec implements ValueCodec {
     }
 
     private void write(Object value, long bulk, WireWriter out, int level, Encoder encoder) {
+        ClassLoader before = loader.enter();
         try {
             encoder.write(value, bulk, out, level);
             written.addClassOf(value);
         } finally {
+            loader.leave(before);
             encoders.give(encoder);
         }
     }
@@ -281,9 +287,11 @@ public final class ForyCodec implements ValueCodec {
     @Nullable
     Object read(WireReader in, int level, @Nullable StoredRead stored) {
         Decoder decoder = decoders.take(level);
+        ClassLoader before = loader.enter();
         try {
             return decoder.read(in, level, stored);
         } finally {
+            loader.leave(before);
             decoders.give(decoder);
         }
     }

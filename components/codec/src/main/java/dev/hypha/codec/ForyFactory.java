@@ -65,6 +65,7 @@ final class ForyFactory {
 
     /// Creates an instance for reading.
     Fory reader(Decoder engine) {
+        types.applicationTypes().forEach(type -> VarargsConstructor.register(readers, type));
         Fory fory = create(engine, readers, true); // otherwise it creates strings with an invalid encoding
         OwnSerializers.registerForReading(fory);
         HashedSerializers.register((ClassResolver) fory.getTypeResolver(), engine);

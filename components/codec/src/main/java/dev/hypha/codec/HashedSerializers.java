@@ -12,7 +12,6 @@ import java.util.Set;
 import org.apache.fory.context.ReadContext;
 import org.apache.fory.resolver.ClassResolver;
 import org.apache.fory.serializer.collection.CollectionSerializer;
-import org.apache.fory.serializer.collection.MapSerializer;
 
 /// Reads the sets and maps whose order can differ between processes. Fory's own serializers do the work, unless a
 /// [StoredRead] wants the written order.
@@ -58,22 +57,20 @@ final class HashedSerializers {
         }
     }
 
-    private static final class Maps extends MapSerializer<Map<?, ?>> {
-        private final MapSerializer<Map<?, ?>> usual;
+    private static final class Maps extends MapReader {
         private final Decoder decoder;
         private final boolean isUnmodifiable;
 
         Maps(ClassResolver types, Class type, Decoder decoder) {
-            super(types, type, true);
-            this.usual = (MapSerializer) types.getSerializer(type);
+            super(types, type);
             this.decoder = decoder;
             this.isUnmodifiable = type != HashMap.class;
         }
 
         @Override
         public Map newMap(ReadContext context, boolean entryReadAlwaysAdvances) {
-            Map empty = usual.newMap(context, entryReadAlwaysAdvances);
-            int size = usual.getAndClearNumElements();
+            Map empty = super.newMap(context, entryReadAlwaysAdvances);
+            int size = getAndClearNumElements();
             setNumElements(size);
             return decoder.keepsOrder(isUnmodifiable, size) ? new LinkedHashMap<>() : empty;
         }
@@ -82,7 +79,7 @@ final class HashedSerializers {
         public Map<?, ?> onMapRead(Map read) {
             return isUnmodifiable && read instanceof LinkedHashMap<?, ?> linked
                     ? Collections.unmodifiableMap(linked)
-                    : usual.onMapRead(read);
+                    : super.onMapRead(read);
         }
     }
 }

@@ -18,6 +18,9 @@ final class MapViewSerializer<T extends Map<?, ?>> extends MapSerializer<T> {
 
     @Override
     public Map<?, ?> onMapWrite(WriteContext context, T value) {
+        if (value.getClass() != type && RowMap.standsFor(value.getClass())) {
+            return RowSerializer.writeHeader(context, value);
+        }
         Map<?, ?> entries = value.getClass() == type ? value : new LinkedHashMap<>(value);
         context.getBuffer().writeVarUInt32Small7(entries.size());
         if (value instanceof SortedMap<?, ?> sorted) {

@@ -4,17 +4,25 @@ import dev.hypha.Shared;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.fory.Fory;
+import org.apache.fory.collection.IdentityMap;
 import org.apache.fory.config.Config;
+import org.apache.fory.reflect.ReflectionUtils;
 import org.apache.fory.resolver.ClassResolver;
+import org.apache.fory.resolver.TypeInfo;
 
 /// Replaces serializers of Fory that lose information or refuse valid values. Older nodes can read the output of all
 /// replacements as well as before.
@@ -43,6 +51,7 @@ final class OwnSerializers {
                 new KeySetViewSerializer(resolver, (Class) ConcurrentHashMap.KeySetView.class));
         resolver.registerInternalSerializer(EnumMap.class, new EnumMapSerializer(resolver));
         resolver.registerInternalSerializer(HashMap.class, new NullEntry.HashMapSerializer(resolver));
+        NullElementsSerializer.register(resolver);
         for (Class<?> type : StandIns.WRITERS) {
             resolver.registerInternalSerializer(
                     type,
@@ -50,6 +59,7 @@ final class OwnSerializers {
                             ? new MapViewSerializer<>(resolver, (Class<Map<?, ?>>) type)
                             : new CollectionViewSerializer<>(resolver, (Class<Collection<?>>) type));
         }
+        writeSubListsAsArrayLists(resolver);
         for (Class<?> type : standIns.known()) {
             if (resolver.getTypeInfo(type, false) == null) {
                 resolver.registerRuntimeTypeAlias(type, standIns.of(type));
@@ -57,10 +67,23 @@ final class OwnSerializers {
         }
     }
 
+    /// Fory 1.6 puts a byte before a sublist that its generated code neither writes nor expects, so that a codec with
+    /// such code and one without misread each other. Both read it as an `ArrayList` anyway.
+    @SuppressWarnings({"unchecked", "JdkObsolete"}) // Fory's method for an alias refuses a class that has an id
+    private static void writeSubListsAsArrayLists(ClassResolver resolver) {
+        var known = (IdentityMap<Class<?>, TypeInfo>) ReflectionUtils.getObjectFieldValue(resolver, "classInfoMap");
+        for (List<?> each : List.<List<?>>of(new ArrayList<>(), new LinkedList<>(), Arrays.asList())) {
+            known.put(each.subList(0, 0).getClass(), resolver.getTypeInfo(ArrayList.class));
+        }
+    }
+
     /// Registers the serializers that only readers need.
     @SuppressWarnings("unchecked") // class objects have no type arguments
     static void registerForReading(Fory fory) {
         ClassResolver resolver = (ClassResolver) fory.getTypeResolver();
+        resolver.registerInternalSerializer(TreeMap.class, new RowSerializer(resolver));
+        resolver.registerInternalSerializer(LinkedHashMap.class, new MapReader(resolver, LinkedHashMap.class));
+        resolver.registerInternalSerializer(EnumMap.class, new MapReader(resolver, EnumMap.class));
         List<Integer> three = List.of(1, 2, 3);
         for (List<?> each : List.of(List.of(1), three, three.subList(0, 2))) {
             Class<List<?>> type = (Class<List<?>>) each.getClass();

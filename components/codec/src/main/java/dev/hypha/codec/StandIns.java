@@ -98,7 +98,7 @@ final class StandIns {
     }
 
     private static Class<?> mapOf(Class<?> type) {
-        return SortedMap.class.isAssignableFrom(type) ? TreeMap.class : LinkedHashMap.class;
+        return SortedMap.class.isAssignableFrom(type) || RowMap.standsFor(type) ? TreeMap.class : LinkedHashMap.class;
     }
 
     private static @Nullable Class<?> collectionOf(Class<?> type) {

@@ -17,9 +17,6 @@ import org.apache.fory.serializer.TimeSerializers.LocalDateTimeSerializer;
 /// For the second occurrence, the length of the name is written with one byte more than necessary. An older reader
 /// reads the same length and uses the first occurrence.
 final class ZonedDateTimeSerializer extends ImmutableSerializer<ZonedDateTime> {
-    private static final int MORE = 0x80;
-    private static final int VAR_INT_BYTES_MAX = 5;
-
     private final LocalDateTimeSerializer local;
 
     ZonedDateTimeSerializer(Config config) {
@@ -39,28 +36,15 @@ final class ZonedDateTimeSerializer extends ImmutableSerializer<ZonedDateTime> {
     }
 
     private static void writeWithLongLength(MemoryBuffer buffer, byte[] latin1) {
-        for (int rest = latin1.length << 2; rest != 0; rest >>>= 7) {
-            buffer.writeByte((rest & 0x7f) | MORE);
-        }
-        buffer.writeByte(0);
+        PaddedLength.write(buffer, latin1.length << 2);
         buffer.writeBytes(latin1);
     }
 
     @Override
     public ZonedDateTime read(ReadContext context) {
         LocalDateTime time = local.read(context);
-        boolean second = hasLongLength(context.getBuffer());
+        boolean second = PaddedLength.isNext(context.getBuffer());
         ZonedDateTime first = ZonedDateTime.of(time, ZoneId.of(context.readString()));
         return second ? first.withLaterOffsetAtOverlap() : first;
-    }
-
-    private static boolean hasLongLength(MemoryBuffer buffer) {
-        int at = 0;
-        buffer.checkReadableBytes(1);
-        while (buffer.getByte(buffer.readerIndex() + at) < 0 && at < VAR_INT_BYTES_MAX) {
-            at++;
-            buffer.checkReadableBytes(at + 1);
-        }
-        return at > 0 && buffer.getByte(buffer.readerIndex() + at) == 0;
     }
 }

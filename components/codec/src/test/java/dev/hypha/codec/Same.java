@@ -100,7 +100,9 @@ final class Same {
     /// A component of a record of whatever version.
     static Object component(Object record, String name) {
         try {
-            return record.getClass().getMethod(name).invoke(record);
+            var accessor = record.getClass().getMethod(name);
+            accessor.setAccessible(true);
+            return accessor.invoke(record);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(name, e);
         }
