@@ -1,10 +1,12 @@
 package dev.hypha.text;
 
+import static dev.hypha.text.internal.Choices.choice;
+
+import dev.hypha.text.internal.Ambiguities;
 import dev.hypha.text.internal.TimePattern;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,8 +33,17 @@ public record TextOptions(
         boolean skipsUnfinished,
         boolean hasPathColumns,
         boolean hasOrigin) {
-    private static final List<String> OWN =
-            List.of("broken", "null", "origin", "path-columns", "quotes", "rename", "time-pattern", "unfinished");
+    private static final List<String> OWN = List.of(
+            "broken",
+            "null",
+            "origin",
+            "path-columns",
+            "quotes",
+            "rename",
+            "time-pattern",
+            "unfinished",
+            Ambiguities.PLUS,
+            Ambiguities.REPEATED_HEADER);
 
     /// Reads the options.
     ///
@@ -50,6 +61,7 @@ public record TextOptions(
                                 .toList());
             }
         }
+        var _ = Ambiguities.of(given);
         return new TextOptions(
                 format,
                 List.of(Quotes.DOUBLED, Quotes.BACKSLASH, Quotes.NONE)
@@ -73,16 +85,6 @@ public record TextOptions(
 
     private static boolean flag(Map<String, String> given, String name) {
         return choice(given, name, "no", "yes", "false", "true") % 2 == 1;
-    }
-
-    /// Returns the place of the word; the first is the default.
-    private static int choice(Map<String, String> given, String name, String... words) {
-        int place = List.of(words).indexOf(given.getOrDefault(name, words[0]).toLowerCase(Locale.ROOT));
-        if (place < 0) {
-            throw new IllegalArgumentException(
-                    "the option '" + name + "' is one of " + List.of(words) + ", was '" + given.get(name) + "'");
-        }
-        return place;
     }
 
     private static DateTimeFormatter pattern(String text) {

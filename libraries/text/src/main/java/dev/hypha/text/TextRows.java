@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /// Reads the rows of a text file and their fields.
@@ -37,6 +38,7 @@ public final class TextRows implements AutoCloseable {
     private final int titles;
     private boolean reportsOthers;
     private long line;
+    private LongPredicate skipsRepeatedHeader = _ -> true;
     /// A bit for each column that has had a whole number of mere digits.
     private long plainColumns;
 
@@ -153,7 +155,7 @@ public final class TextRows implements AutoCloseable {
                 if (!row.next()) {
                     return false;
                 }
-            } while (repeatsHeader());
+            } while (repeatsHeader() && skipsRepeatedHeader.test(row.line()));
         } catch (CharacterCodingException e) {
             throw undecodable(file, row.linesPassed());
         }
@@ -166,6 +168,13 @@ public final class TextRows implements AutoCloseable {
                     + "'; double the quotes within quotes");
         }
         return true;
+    }
+
+    /// Decides on the following rows that equal the header. Without this, [#next] skips them all.
+    ///
+    /// @param isSkipped receives the line of each; if it returns false, the row is read like any other
+    public void skipRepeatedHeadersIf(LongPredicate isSkipped) {
+        skipsRepeatedHeader = isSkipped;
     }
 
     /// Files that were joined repeat their header, perhaps with a byte order mark.

@@ -93,6 +93,19 @@ class TextRowsTest {
     }
 
     @Test
+    void theEndOfTheBufferMayFallOnAnyByteOfARow() throws IOException {
+        String rows = "1,\"a\"\"\r\nb\" , ö\r\n\r\nid,name,note\r\n2,,\"\"\r3, c ,\"d\"";
+        String top = "id,name,note\n" + "0,x,y\n".repeat(100) + "0,x,";
+        for (int before = 0; before <= rows.length() + 2; before++) {
+            List<List<String>> all = read(top + "y".repeat((1 << 16) - top.length() - 1 - before) + "\n" + rows);
+            assertEquals(
+                    List.of(List.of("1", "a\"\r\nb", "ö"), List.of("2", "", ""), List.of("3", "c", "d")),
+                    all.subList(101, all.size()),
+                    before + " bytes in the first buffer");
+        }
+    }
+
+    @Test
     void otherEncodingsAreAskedForWhereTheyMatter() throws IOException {
         byte[] western = "Nr,Straße\n1,Zoë\n".getBytes(Charset.forName("windows-1252"));
         String message = assertThrows(TextException.class, () -> read(TextFormat.OPEN, western))

@@ -34,10 +34,12 @@ public final class DecimalSign {
 
     /// Takes the numbers of later rows.
     public void addAll(DecimalSign later) {
+        if (!hasPointOnly) { // as in add
+            addUnclear(later.unclear);
+        }
         hasPointOnly |= later.hasPointOnly;
         hasCommaOnly |= later.hasCommaOnly;
         hasDigitsOnly |= later.hasDigitsOnly;
-        addUnclear(later.unclear);
     }
 
     private void addUnclear(String number) {
