@@ -188,7 +188,7 @@ usage_sql() {
 Usage: hypha sql [-h] [--explain] [--insecure] [--strict]
                  [--answer-timeout=DURATION] [--certificate=FILE]
                  [--cluster=NAME] [--connect-timeout=DURATION] [--crl=FILE]
-                 [--directory=DIR] [-f=FILE] [--key=FILE]
+                 [--directory=DIR] [--disk=SIZE] [-f=FILE] [--key=FILE]
                  [--key-passphrase-file=FILE] [--memory=SIZE] [-o=FORMAT]
                  [--timeout=DURATION] [--trust=FILE]
                  [--columns=NAME=COLUMNS]... [--file=NAME=PATH]...
@@ -213,6 +213,8 @@ Queries the state of a cluster, the files of its nodes, or local files.
       --directory=DIR      A folder of 'hypha ca issue' or 'hypha cert join',
                              instead of the files below (default: that of the
                              environment variable HYPHA_SECURITY_DIRECTORY).
+      --disk=SIZE          How much the temporary files of a query may take
+                             here (default: 20 GB).
       --explain            Also show what ran on which node, and the bytes that
                              moved.
   -f, --queries=FILE       A file of queries with semicolons between them.

@@ -54,6 +54,15 @@ public interface Sql {
         return provider().startEngine(OptionalLong.of(memoryBytes));
     }
 
+    /// Starts such an engine with other budgets.
+    ///
+    /// @param memoryBytes as for [#startEngine(long)]; empty for the default
+    /// @param diskBytes how much the temporary files of a query may take; empty for 20 GB
+    /// @return the engine, which its caller closes
+    static Engine startEngine(OptionalLong memoryBytes, OptionalLong diskBytes) {
+        return provider().startEngine(memoryBytes, diskBytes);
+    }
+
     private static Provider provider() {
         return Services.load(Provider.class).stream()
                 .findFirst()
@@ -136,5 +145,14 @@ public interface Sql {
 
         /// See [Sql#startEngine].
         Engine startEngine(OptionalLong memoryBytes);
+
+        /// See [Sql#startEngine(OptionalLong, OptionalLong)].
+        default Engine startEngine(OptionalLong memoryBytes, OptionalLong diskBytes) {
+            if (diskBytes.isPresent()) {
+                throw SqlException.Kind.ENGINE.because(
+                        getClass().getName() + " cannot limit temporary files; leave that limit out");
+            }
+            return startEngine(memoryBytes);
+        }
     }
 }

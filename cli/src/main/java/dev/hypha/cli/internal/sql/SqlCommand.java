@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,10 +97,20 @@ final class SqlCommand extends ClusterCommand {
                     "How much memory a query may use here, such as 8g (default: 2 GB, or a third of a smaller machine).")
     private @Nullable String memory;
 
+    @Option(
+            names = "--disk",
+            paramLabel = "SIZE",
+            description = "How much the temporary files of a query may take here (default: 20 GB).")
+    private @Nullable String disk;
+
     private Sql.@Nullable Engine engine;
 
     SqlCommand(Surroundings surroundings) {
         super(surroundings);
+    }
+
+    private static OptionalLong bytes(@Nullable String size) {
+        return size == null ? OptionalLong.empty() : OptionalLong.of(ByteSize.parse(size));
     }
 
     /// The engine starts while the command connects, because each takes about half a second.
@@ -108,7 +119,7 @@ final class SqlCommand extends ClusterCommand {
         if (query != null && queries != null) {
             throw wrong("give a query or --queries, not both");
         }
-        try (Sql.Engine started = memory == null ? Sql.startEngine() : Sql.startEngine(ByteSize.parse(memory))) {
+        try (Sql.Engine started = Sql.startEngine(bytes(memory), bytes(disk))) {
             engine = started;
             Runtime.getRuntime().addShutdownHook(new Thread(started::close, "hypha-sql-stop"));
             // HYPHA_PEERS must not make local files depend on a cluster.

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,19 @@ class BudgetTest {
             assertEquals("2", rows(engine.local(), "select 2"));
         }
         assertEquals(List.of(), engines());
+    }
+
+    @Test
+    void aLocalQueryBeyondItsTemporaryFilesNamesTheLimit() throws InterruptedException {
+        try (Sql.Engine engine = Sql.startEngine(OptionalLong.of(300_000_000), OptionalLong.of(2_000_000))) {
+            assertFails(
+                    Kind.TOO_LARGE,
+                    engine.local(),
+                    "select count(*) from (select distinct hash(range) from range(100000000))",
+                    "more than 2 MB of temporary files",
+                    "--disk");
+            assertEquals("1", rows(engine.local(), "select 1"));
+        }
     }
 
     @Test

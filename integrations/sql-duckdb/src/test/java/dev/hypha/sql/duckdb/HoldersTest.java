@@ -28,8 +28,8 @@ class HoldersTest {
     void aWorkerWithFilesIsMissedUntilItIsDeclaredGone() throws Exception {
         try (Nodes nodes = Nodes.start(folder, List.of("t"), ", formats: {t: origin=yes}", (_, _) -> {})) {
             Sql sql = nodes.sql().strict();
-            Files.createLink(nodes.file(2, "t/a.csv"), Files.writeString(nodes.file(1, "t/a.csv"), "n\n1\n"));
-            SqlResult both = sql.query("select _node, parse_filename(_file) from t order by 1");
+            Files.createLink(nodes.file(2, "t/a.csv"), Files.writeString(nodes.file(1, "t/a.csv"), "n,m\n1,2\n"));
+            SqlResult both = EachPath.of(sql).query("select _node, parse_filename(_file) from t order by 1");
             assertEquals("node-1 a.csv; node-2 a.csv", rows(both));
             assertHas(both.report().notes(), "the same files", "same-on-all");
             try (Stream<Path> copies = Files.find(
@@ -38,7 +38,7 @@ class HoldersTest {
                     Files.delete(each);
                 }
             }
-            assertEquals("2", rows(sql, "select sum(n) from t"), "a cleaner has removed the copies");
+            assertEquals("2", rows(EachPath.of(sql), "select sum(n) from t"), "a cleaner has removed the copies");
 
             for (int worker : List.of(3, 2)) {
                 nodes.cluster().runtime("node-" + worker).close();

@@ -15,6 +15,7 @@ import dev.hypha.sql.Sql;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlException.Kind;
 import dev.hypha.sql.SqlResult;
+import dev.hypha.sql.duckdb.internal.files.ReadPath;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Queries over files of this machine, without a cluster.
+/// Queries over files of this machine, without a cluster. Those of text files run on [EachPath].
 @Tag("process")
 class LocalFilesTest {
     private static final String SALES =
@@ -79,7 +80,7 @@ class LocalFilesTest {
     }
 
     private static Sql on(FileTable table) {
-        return engine.local().with(table);
+        return EachPath.of(engine.local().with(table));
     }
 
     @Test
@@ -208,7 +209,7 @@ class LocalFilesTest {
     void onlyOneSelectOverTablesIsAllowed() throws IOException, SQLException, InterruptedException {
         Path data = Queries.parquet(folder.resolve("data/it[1].parquet"), "select 1 as n");
         Path secret = Files.writeString(folder.resolve("secret.csv"), "a\n1\n");
-        Sql sql = on(FileTable.of("t", data.getParent()));
+        Sql sql = engine.local().with(FileTable.of("t", data.getParent()));
         for (String each : List.of(
                 "copy t to '" + data + "'",
                 "attach '" + data + ".db'",
@@ -317,7 +318,7 @@ class LocalFilesTest {
     void aSelectiveFilterReadsLittleOfSortedParquet() throws IOException, SQLException, InterruptedException {
         Path file = Queries.parquet(
                 folder.resolve("sorted.parquet"), "select i as id, hash(i) as h from range(4000000) t(i)");
-        Sql sql = on(FileTable.of("t", file));
+        Sql sql = engine.local().with(FileTable.of("t", file));
         assertEquals("1", rows(sql, "select count(h) from t where id = 7"));
         long before = bytesRead();
         assertEquals(
@@ -339,6 +340,18 @@ class LocalFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '§', quoteCharacter = '`', textBlock = """
  a,b↵NA,1↵2.5,\\N↵ § § null=NA|\\N § sum(a + 1), sum(b) § 3.5 1 §
+ a,b↵+1000,1↵-1000,2↵ § § § first(a) § 1000 § '+1000' in line 2, which is read as a number; the option plus=text
+ a,b↵+1000,1↵-1000,2↵ § § plus=text § first(a) § +1000 §
+ a,b↵+1,1↵+2,2↵ § § plus=number § sum(a) § 3 §
+ a,b↵+1,1↵-2,2↵ § a integer § plus=text § sum(a) § -1 §
+ a,b↵x,y↵a,b↵a,b↵ § § § count(a) § 1 § equals the header, and is left out, like 1 more
+ a,b↵a,b↵x,y↵a,b↵ § § repeated-header=read § count(a) § 3 §
+ a,b↵x,y↵a,b↵ § § repeated-header=skip § count(a) § 1 §
+ a,b↵1.50,1↵NaN,2↵ § a decimal(12,2) § § sum(a) § 1.50 §
+ a,b↵"x",1↵"Total",1↵ § § § sum(b) § 2 § row of totals
+ a,b,c↵1,x,1↵,Total,1↵↵ § § § sum(c) § 2 § row of totals
+ {"a":[19.90,1.123456789012345678]}↵ § § § * § [19.90,1.123456789012345678] §
+ {"a":19.90}↵ § a varchar § § a § 19.90 §
  a,b↵NA,1↵2.5,2↵ § a double § § sum(a) § 2.5 §
  a,b↵14/03/26 9:05,1↵ § a timestamp § time-pattern='dd/MM/yy H:mm' § year(a), hour(a) § 2026 9 §
  a,b↵1,2↵3↵4,5,6↵"7"x,8↵9,1↵ § § broken=skip § sum(a) § 10 § 3 lines of
@@ -394,12 +407,18 @@ class LocalFilesTest {
     void lineEndsWithinAndBetweenRowsOutlastDuckDbsBuffers() throws Exception {
         String text = "x".repeat(80);
         for (String row : List.of("\"" + text + "\r\nb,1\r\n\",1\r\n", text + ",1\r\n\r\n")) {
-            assertEquals("100000", rows(on(csv("a,n\r\n" + row.repeat(100_000))), "select sum(n) from t"));
+            Sql sql = engine.local().with(csv("a,n\r\n" + row.repeat(100_000)));
+            assertEquals("100000", rows(sql, "select sum(n) from t"));
+            assertEquals("100000", EachPath.forcing(ReadPath.DIRECT, () -> rows(sql, "select sum(n) from t")));
         }
     }
 
     @Test
     void aWideFileThatIsNotPlainFitsASmallBudget() throws Exception {
-        assertEquals("2100", rows(on(csv(("1, ".repeat(784) + "1\n").repeat(2_100))), "select sum(column785) from t"));
+        assertEquals(
+                "2100",
+                rows(
+                        engine.local().with(csv(("1, ".repeat(784) + "1\n").repeat(2_100))),
+                        "select sum(column785) from t"));
     }
 }

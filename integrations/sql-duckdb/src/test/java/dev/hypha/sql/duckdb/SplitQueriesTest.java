@@ -52,7 +52,7 @@ class SplitQueriesTest {
     static void start() throws IOException, SQLException {
         nodes = Nodes.start(
                 folder,
-                List.of("a", "b", "lone", "mixed", "wide", "drift", "nowhere"),
+                List.of("a", "b", "lone", "mixed", "wide", "drift", "prices", "nowhere"),
                 ", same-on-all: {rates: '"
                         + Files.writeString(folder.resolve("rates.csv"), "currency,rate\nEUR,1\nUSD,2\n") + "'}",
                 (_, _) -> {});
@@ -202,7 +202,7 @@ class SplitQueriesTest {
     void aFileThatOnlyOneNodeHasIsReadFromTheOthers() throws IOException, InterruptedException {
         Files.writeString(nodes.file(2, "lone/only.jsonl"), "{\"n\": 5}\n{\"n\": 6}\n");
         for (int worker : List.of(1, 2)) {
-            SqlResult result = Sql.of(nodes.cluster().runtime(nodes.worker(worker)))
+            SqlResult result = EachPath.of(Sql.of(nodes.cluster().runtime(nodes.worker(worker))))
                     .strict()
                     .query("select sum(n) from lone");
             assertEquals("11", rows(result));
@@ -214,7 +214,7 @@ class SplitQueriesTest {
 
     @Test
     void aTableThatIsTheSameOnAllIsCountedOnce() throws InterruptedException {
-        assertEquals("2 3", rows(sql, "select count(*), sum(rate) from rates"));
+        assertEquals("2 3", rows(EachPath.of(sql), "select count(*), sum(rate) from rates"));
         assertEquals(1, rowsMoved("from rates").size());
     }
 
@@ -223,7 +223,7 @@ class SplitQueriesTest {
         Files.writeString(nodes.file(1, "mixed/1.csv"), "Zip,Amount\n1.50,2\n");
         Files.writeString(nodes.file(2, "mixed/2.csv"), "amount;zip;note\n0,5;0870;late\n");
         Queries.parquet(nodes.file(3, "mixed/3.parquet"), "select 'x' as zip, 4 as amount");
-        SqlResult result = sql.query("from mixed order by amount");
+        SqlResult result = EachPath.of(sql).query("from mixed order by amount");
         assertEquals("0870 0.5 late; 1.50 2.0 NULL; x 4.0 NULL", rows(result));
         assertHas(result.report().notes(), "on node " + nodes.worker(1) + " lack the columns [note]");
         assertEquals(
@@ -231,7 +231,14 @@ class SplitQueriesTest {
                 rows(sql, "select name, type, guessed from columns where table_name = 'mixed' and position = 1"));
 
         Files.writeString(nodes.file(2, "mixed/bad.csv"), "zip,amount\n1,2\n3,4,5\n");
-        assertFails(Kind.FILE, sql, "from mixed", "on node " + nodes.worker(2), "line 3 of", "bad.csv");
+        assertFails(Kind.FILE, EachPath.of(sql), "from mixed", "on node " + nodes.worker(2), "line 3 of", "bad.csv");
+    }
+
+    @Test
+    void numbersOfJsonKeepTheirDigitsIfAnotherNodeHasStrings() throws IOException, InterruptedException {
+        Files.writeString(nodes.file(1, "prices/1.jsonl"), "{\"price\": 19.90}\n");
+        Files.writeString(nodes.file(2, "prices/2.jsonl"), "{\"price\": \"free\"}\n");
+        assertEquals("19.90; free", rows(EachPath.of(sql), "from prices order by 1"));
     }
 
     @Test
@@ -289,7 +296,8 @@ class SplitQueriesTest {
                                     : Queries.parquet(
                                             file, "select " + family.get(random.nextInt(family.size())) + " as v"));
                 }
-                List<String> spread = linesOf(sql.strict().query(query.formatted("drift")));
+                List<String> spread =
+                        linesOf((hasTexts ? EachPath.of(sql) : sql).strict().query(query.formatted("drift")));
                 Path together = Files.createDirectory(folder.resolve("together-" + seed));
                 for (Path each : files) {
                     Files.move(each, together.resolve(each.getFileName()));

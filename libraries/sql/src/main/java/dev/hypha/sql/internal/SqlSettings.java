@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -61,13 +62,21 @@ public record SqlSettings(
                 : bytes;
     }
 
-    /// The defaults, with another budget of memory.
-    public static SqlSettings withMemory(long bytes) {
-        if (bytes < MEMORY_BYTES_MIN) {
-            throw new IllegalArgumentException(
-                    "a query needs at least " + MEMORY_BYTES_MIN + " bytes of memory, was " + bytes);
+    /// The defaults, with other budgets.
+    public static SqlSettings withBudgets(OptionalLong memoryBytes, OptionalLong diskBytes) {
+        Map<String, String> values = new TreeMap<>();
+        memoryBytes.ifPresent(bytes ->
+                values.put(SqlLibrary.MEMORY_BYTES.text(), atLeast(MEMORY_BYTES_MIN, "bytes of memory", bytes)));
+        diskBytes.ifPresent(
+                bytes -> values.put(SqlLibrary.DISK_BYTES.text(), atLeast(1, "byte for temporary files", bytes)));
+        return of(values);
+    }
+
+    private static String atLeast(long least, String what, long bytes) {
+        if (bytes < least) {
+            throw new IllegalArgumentException("a query needs at least " + least + " " + what + ", was " + bytes);
         }
-        return of(Map.of(SqlLibrary.MEMORY_BYTES.text(), Long.toString(bytes)));
+        return Long.toString(bytes);
     }
 
     static Map<String, String> check(Section section) {

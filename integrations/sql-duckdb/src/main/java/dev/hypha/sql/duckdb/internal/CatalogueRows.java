@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The rows of `tables` and `columns`.
 final class CatalogueRows {
@@ -67,14 +68,15 @@ final class CatalogueRows {
     private void addColumns(String table, String kind) throws InterruptedException {
         List<TableColumn> columns;
         try {
-            columns = switch (tables.find(table, List.of(), Optional.empty()).orElseThrow()) {
-                case Source.Local local -> local.common();
-                case Source.Remote remote -> remote.table().columns();
-                case Source other ->
-                    other.columns().stream()
-                            .map(each -> new TableColumn(each.name(), each.type(), false))
-                            .toList();
-            };
+            columns =
+                    switch (tables.find(table, List.of(), Optional.of(Set.of())).orElseThrow()) {
+                        case Source.Local local -> local.common();
+                        case Source.Remote remote -> remote.table().columns();
+                        case Source other ->
+                            other.columns().stream()
+                                    .map(each -> new TableColumn(each.name(), each.type(), false))
+                                    .toList();
+                    };
         } catch (SqlException e) {
             if (e.kind() != SqlException.Kind.FILE) {
                 throw e;

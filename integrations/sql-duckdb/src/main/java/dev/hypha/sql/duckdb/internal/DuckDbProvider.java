@@ -10,7 +10,6 @@ import dev.hypha.sql.internal.SqlSettings;
 import dev.hypha.sql.internal.StateTables;
 import dev.hypha.sql.spi.TableProvider;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -34,8 +33,12 @@ public final class DuckDbProvider implements Sql.Provider {
 
     @Override
     public Sql.Engine startEngine(OptionalLong memoryBytes) {
-        Engines engines = new Engines(
-                memoryBytes.isPresent() ? SqlSettings.withMemory(memoryBytes.getAsLong()) : SqlSettings.of(Map.of()));
+        return startEngine(memoryBytes, OptionalLong.empty());
+    }
+
+    @Override
+    public Sql.Engine startEngine(OptionalLong memoryBytes, OptionalLong diskBytes) {
+        Engines engines = new Engines(SqlSettings.withBudgets(memoryBytes, diskBytes));
         engines.forQueries().prestart();
         return new Sql.Engine() {
             @Override

@@ -5,6 +5,7 @@ import dev.hypha.sql.Column;
 import dev.hypha.sql.RowReceiver;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
+import dev.hypha.sql.duckdb.internal.files.ColumnUse;
 import dev.hypha.sql.duckdb.internal.files.OpenTable;
 import dev.hypha.sql.duckdb.internal.files.PartFetcher;
 import dev.hypha.sql.duckdb.internal.files.TableColumn;
@@ -73,7 +74,7 @@ final class QueryRun {
                     fill(name, columns, List.of(CatalogueRows.of(tables, splitter.scan(name, columns))));
                 case Source.Local(OpenTable table, List<TableColumn> common) -> {
                     files.addAll(table.paths());
-                    views.add(view(name, table.select(columns, tables.node(), query.columnsOf(name))));
+                    views.add(view(name, table.select(new ColumnUse(query.columnsOf(name), columns), tables.node())));
                     noteTraps(common);
                 }
                 case Source.Remote(ClusterFiles.Spread table) -> {

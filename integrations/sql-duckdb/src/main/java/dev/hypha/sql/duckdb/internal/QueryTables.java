@@ -5,9 +5,11 @@ import dev.hypha.Progress;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
+import dev.hypha.sql.duckdb.internal.files.ColumnUse;
 import dev.hypha.sql.duckdb.internal.files.CommonTypes;
 import dev.hypha.sql.duckdb.internal.files.Engines;
 import dev.hypha.sql.duckdb.internal.files.LocalTables;
+import dev.hypha.sql.duckdb.internal.files.TableColumn;
 import dev.hypha.sql.duckdb.internal.files.TableRights;
 import dev.hypha.sql.duckdb.internal.plan.ParsedQuery;
 import dev.hypha.sql.duckdb.internal.process.Session;
@@ -118,11 +120,13 @@ final class QueryTables implements AutoCloseable {
     }
 
     private Source open(FileTable table, Optional<Set<String>> used) throws InterruptedException {
-        leases.add(engines.tables().open(table, used, () -> session));
-        leases.getLast().table().notes().forEach(report::note);
-        return new Source.Local(
-                leases.getLast().table(),
-                CommonTypes.of(session, leases.getLast().table().columns(), report::note));
+        ColumnUse use = ColumnUse.of(used);
+        LocalTables.Lease described = engines.tables().open(table, use, () -> session);
+        leases.add(described);
+        described.table().notes().forEach(report::note);
+        List<TableColumn> common = CommonTypes.of(session, described.table().columns(), report::note);
+        leases.add(engines.tables().reopen(table, described, use.withTypes(common), session));
+        return new Source.Local(leases.getLast().table(), common);
     }
 
     private ClusterFiles files(List<String> wanted) throws InterruptedException {

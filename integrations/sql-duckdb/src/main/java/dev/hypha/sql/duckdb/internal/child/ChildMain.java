@@ -5,7 +5,6 @@ import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
 import dev.hypha.sql.internal.Values;
-import dev.hypha.text.TextOptions;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,11 +29,13 @@ public final class ChildMain {
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private final BlockingQueue<Frame> requests = new LinkedBlockingQueue<>();
     private final Path folder;
+    private final long diskBytes;
     private final Database database;
     private volatile boolean serving;
 
     private ChildMain(Path folder, long memoryBytes, long diskBytes) {
         this.folder = folder;
+        this.diskBytes = diskBytes;
         this.database = new Database(folder.resolve("query").resolve("spill"), memoryBytes, diskBytes, this::send);
     }
 
@@ -110,7 +111,7 @@ public final class ChildMain {
             }
             send(Kind.DONE, List.of(truncated));
         } catch (SQLException | IOException | RuntimeException e) {
-            send(Kind.ERROR, Errors.describe(e));
+            send(Kind.ERROR, Errors.describe(e, diskBytes));
         }
     }
 
@@ -130,7 +131,7 @@ public final class ChildMain {
     }
 
     private static List<TextFile> filesOf(Frame request) {
-        TextOptions options = TextOptions.of(pairs(request.texts(1)));
+        Map<String, String> options = pairs(request.texts(1));
         return request.texts(0).stream()
                 .map(each -> new TextFile(Path.of(each), options, pairs(request.texts(2))))
                 .toList();

@@ -30,7 +30,7 @@ final class CsvLayout {
 
     static TextRows open(TextFile file) throws IOException {
         Quotes quotes = file.options.quotes();
-        return TextRows.open(
+        TextRows rows = TextRows.open(
                 file.path,
                 withHeader(
                         file.path,
@@ -38,6 +38,8 @@ final class CsvLayout {
                         quotes,
                         List.copyOf(file.declared.keySet())),
                 quotes);
+        rows.skipRepeatedHeadersIf(file::skipsRepeatedHeader);
+        return rows;
     }
 
     /// @param rows at their first row, if there is one

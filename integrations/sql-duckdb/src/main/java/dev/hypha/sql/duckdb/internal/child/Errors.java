@@ -26,19 +26,19 @@ final class Errors {
 
     private Errors() {}
 
-    static List<Object> describe(Exception failure) {
+    static List<Object> describe(Exception failure, long diskBytes) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         return switch (failure) {
             case SqlException known -> parts(known.kind(), known.reason(), -1);
             case TextException _ -> parts(Kind.FILE, message.replaceFirst("^HYP-TEXT-\\d+ ", ""), -1);
             case IOException _ -> ofFile(failure.toString());
-            case Shifted shifted -> ofEngine(message, shifted.characters);
-            case SQLException _ -> ofEngine(message, 0);
+            case Shifted shifted -> ofEngine(message, shifted.characters, diskBytes);
+            case SQLException _ -> ofEngine(message, 0, diskBytes);
             default -> parts(Kind.ENGINE, "the engine has failed: " + failure, -1);
         };
     }
 
-    private static List<Object> ofEngine(String text, int shift) {
+    private static List<Object> ofEngine(String text, int shift, long diskBytes) {
         JsonNode error;
         try {
             error = new ObjectMapper().readTree(text.substring(Math.max(0, text.indexOf("{\"exception_type\""))));
@@ -49,7 +49,11 @@ final class Errors {
         if (message.startsWith(Kind.FILE.code())) { // the view of a text file has called error()
             return parts(Kind.FILE, message.substring(Kind.FILE.code().length() + 1), -1);
         }
-        return switch (error.path("exception_type").asText()) {
+        String type = error.path("exception_type").asText();
+        if (type.equals("Out of Memory") && message.contains("max_temp_directory_size")) {
+            return parts(Kind.TOO_LARGE, Budget.DISK.exceeded(diskBytes).reason(), -1);
+        }
+        return switch (type) {
             case "Out of Memory" ->
                 parts(
                         Kind.TOO_LARGE,

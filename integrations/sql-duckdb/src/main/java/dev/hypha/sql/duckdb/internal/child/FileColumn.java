@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.child;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /// A column of one text file, and what all its values could be.
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 /// @param isBare whether DuckDB reads its numbers and times as they are written
 /// @param lacksOffset whether it has a time of day without an offset
 /// @param doubt how else its numbers could be read; or empty
+/// @param provenType its declared type, if a check beyond the kinds has shown that all values fit; or empty
+/// @param isRewritten whether DuckDB's parser of JSON may write one of its values in another way, as `19.9` for `19.90`
 public record FileColumn(
         String file,
         String key,
@@ -25,7 +28,9 @@ public record FileColumn(
         String oddValue,
         boolean isBare,
         boolean lacksOffset,
-        String doubt) {
+        String doubt,
+        String provenType,
+        boolean isRewritten) {
     /// Begins the key of a column that comes from the path. No other key begins with a blank.
     public static final String CONSTANT = " ";
 
@@ -76,13 +81,34 @@ public record FileColumn(
         return Stream.of(Kind.values()).anyMatch(kind -> kind.type.equals(type) && is(kind));
     }
 
+    /// Whether it is known that no value fails to become one of a type.
+    public boolean converts(String type) {
+        if (type.equals("VARCHAR") || type.equals(provenType) || is(Kind.NOTHING) || fits(type)) {
+            return true;
+        }
+        return type.startsWith("DECIMAL")
+                ? NumberRange.contains(type, provenType) || (is(Kind.LONG) && NumberRange.contains(type, "BIGINT"))
+                : type.equals("TIMESTAMP") && is(Kind.TIME);
+    }
+
+    FileColumn withProvenType(String type) {
+        return new FileColumn(
+                file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt, type, isRewritten);
+    }
+
+    /// Its name as SQL compares it.
+    public String lowerName() {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
     /// The first type that fits all its values.
     public String type() {
         return Stream.of(Kind.values()).filter(this::is).findFirst().orElse(Kind.TEXT).type;
     }
 
     List<Object> asRow() {
-        return List.of(file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt);
+        return List.of(
+                file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt, provenType, isRewritten);
     }
 
     static FileColumn of(List<?> row) {
@@ -95,6 +121,8 @@ public record FileColumn(
                 (String) row.get(5),
                 (Boolean) row.get(6),
                 (Boolean) row.get(7),
-                (String) row.get(8));
+                (String) row.get(8),
+                (String) row.get(9),
+                (Boolean) row.get(10));
     }
 }

@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.child;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,14 @@ public record FileContent(
         long rowBytes,
         int width,
         String csvOptions) {
+    /// Records the types that all values of some columns fit, by their names in lower case.
+    public FileContent withProvenTypes(Map<String, String> types) {
+        List<FileColumn> proven = columns.stream()
+                .map(each -> each.withProvenType(types.getOrDefault(each.lowerName(), each.provenType())))
+                .toList();
+        return new FileContent(proven, losses, notes, rowBytes, width, csvOptions);
+    }
+
     List<Object> asRow() {
         return List.of(
                 columns.stream().map(FileColumn::asRow).toList(), notes, rowBytes, csvOptions, losses, (long) width);

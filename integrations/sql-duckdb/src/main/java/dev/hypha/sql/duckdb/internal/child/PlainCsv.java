@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// CSV is plain if its rows have one width and one line end, and no blanks around their cells.
@@ -18,6 +17,10 @@ final class PlainCsv extends PlainScan {
     private final byte[] lastName;
     private final byte[][] nulls;
     private final TypeGuess[] guesses;
+
+    /// The line that each guess has seen last. A row that a buffer cuts off is read twice, and must count once.
+    private final long[] addedLines;
+
     private final @Nullable ExtractColumn[] columns;
     private int linesWithin;
 
@@ -36,9 +39,13 @@ final class PlainCsv extends PlainScan {
         }
         this.separator = rows.separator().sign();
 
-        lastName = (rows.header().isEmpty() ? "" : rows.header().getLast()).getBytes(UTF_8);
+        lastName = (rows.header().isEmpty() || file.ambiguities.keepsRepeatedHeaders()
+                        ? ""
+                        : rows.header().getLast())
+                .getBytes(UTF_8);
         nulls = file.options.nulls().stream().map(each -> each.getBytes(UTF_8)).toArray(byte[][]::new);
-        guesses = Stream.generate(TypeGuess::new).limit(file.fields.size()).toArray(TypeGuess[]::new);
+        guesses = file.fields.stream().map(each -> new TypeGuess(each.type())).toArray(TypeGuess[]::new);
+        addedLines = new long[guesses.length];
     }
 
     /// @param content the file, or a copy of it
@@ -88,13 +95,18 @@ final class PlainCsv extends PlainScan {
 
     private static void merge(List<PlainCsv> ranges, TextFile file, long headerLines) throws IOException {
         long lines = headerLines;
-        List<PlainCsv> filled = ranges.stream().filter(each -> each.lines > 0).toList();
+        List<PlainCsv> filled =
+                ranges.stream().filter(each -> each.lastLine > 0).toList();
         for (PlainCsv range : filled) {
             for (int each = 0; each < range.guesses.length; each++) {
                 file.fields.get(each).guess().addAll(range.guesses[each], lines);
             }
             if (range.equals(filled.getLast())) {
-                CsvLayout.noteLastRow(file, lines + range.lastLine, range.lastFirstCell, range.lacksLineEnd);
+                CsvLayout.noteLastRow(
+                        file,
+                        lines + range.lastLine,
+                        range.lastFirstCell,
+                        range.lacksLineEnd && range.linesWithin == 0);
             }
             lines += range.lines;
         }
@@ -140,13 +152,19 @@ final class PlainCsv extends PlainScan {
         if (bytes[from] == ' ' || bytes[end - 1] == ' ') {
             return NOT_PLAIN;
         }
+        if (!isNull(from, end)) {
+            add(field, from, end, false);
+        }
+        return end;
+    }
+
+    private boolean isNull(int from, int to) {
         for (byte[] word : nulls) {
-            if (word.length == end - from && has(from, word)) {
-                return end;
+            if (word.length == to - from && has(from, word)) {
+                return true;
             }
         }
-        add(field, from, end, false);
-        return end;
+        return from == to;
     }
 
     private int quoted(int field, int from) {
@@ -167,7 +185,8 @@ final class PlainCsv extends PlainScan {
 
     private void add(int field, int from, int to, boolean hasQuotes) {
         TypeGuess guess = guesses[field];
-        if (!guess.isSettled() && (from == to || !guess.knows(Forms.of(bytes, from, to)))) {
+        if (!guess.isSettled() && (from == to || !guess.addIfKnown(bytes, from, to)) && addedLines[field] <= lines) {
+            addedLines[field] = lines + 1;
             guess.addField(cell(from, to), lines + 1);
         }
         ExtractColumn column = columns[field];
@@ -182,10 +201,29 @@ final class PlainCsv extends PlainScan {
         return text(from, to).replace("\"\"", "\"");
     }
 
+    /// The first cell of a plain row that is not NULL, or empty.
+    private String firstValue(int row) {
+        int from = row;
+        while (bytes[from] != '"') {
+            int end = Bytes.find(bytes, from, separator);
+            if (!isNull(from, end)) {
+                return text(from, end);
+            } else if (bytes[end] != separator) {
+                return "";
+            }
+            from = end + 1;
+        }
+        int end = from + 1;
+        while (bytes[end] != '"' || bytes[end + 1] == '"') {
+            end += bytes[end] == '"' ? 2 : 1;
+        }
+        return cell(from + 1, end);
+    }
+
     @Override
     void endBuffer() {
         if (lastRow >= 0) {
-            lastFirstCell = text(lastRow, Bytes.find(bytes, lastRow, separator));
+            lastFirstCell = firstValue(lastRow);
         }
         lastRow = -1;
     }

@@ -15,12 +15,23 @@ import org.jspecify.annotations.Nullable;
 final class PlainJson extends PlainScan {
     private static final int DEPTH_MAX = 100;
     private static final int DIGITS_MAX = 19;
+
+    /// A number with a point and so many characters comes back from a double as it was.
+    private static final int EXACT_LENGTH_MAX = 16;
+
+    /// Smaller numbers may get an exponent.
+    private static final byte[] TINY = "0.0000".getBytes(UTF_8);
+
     private static final byte[] TRUE = "true".getBytes(UTF_8);
     private static final byte[] FALSE = "false".getBytes(UTF_8);
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private final Map<String, Field> fields = new LinkedHashMap<>();
-    private final Field start = new Field("\n", null);
+    private final Field start = new Field("\n", "", null);
+    private final TextFile file;
+
+    /// Whether DuckDB may write the current value in another way than [JsonReader].
+    private boolean isRewritten;
 
     /// Where the latest backslash in a text is.
     private int lastEscape = -1;
@@ -30,13 +41,14 @@ final class PlainJson extends PlainScan {
         final long firstWord;
         final long mask;
         final @Nullable ExtractColumn column;
-        final TypeGuess guess = new TypeGuess();
+        final TypeGuess guess;
 
         /// The field that has followed it last.
         Field next = this;
         long line = -1;
 
-        Field(String name, @Nullable ExtractColumn column) {
+        Field(String name, String type, @Nullable ExtractColumn column) {
+            guess = new TypeGuess(type);
             this.column = column;
             quoted = ('"' + name + '"').getBytes(UTF_8);
             firstWord = Bytes.word(Arrays.copyOf(quoted, Long.BYTES), 0);
@@ -44,8 +56,9 @@ final class PlainJson extends PlainScan {
         }
     }
 
-    private PlainJson(boolean hasReturns, Extract extract) {
+    private PlainJson(TextFile file, boolean hasReturns, Extract extract) {
         super(hasReturns, extract);
+        this.file = file;
     }
 
     /// @param content the file, or a copy of it
@@ -53,9 +66,10 @@ final class PlainJson extends PlainScan {
             throws IOException {
         Map<String, TypeGuess> all = new LinkedHashMap<>();
         long lines = 0;
-        for (PlainJson range : of(content, false, extract, () -> new PlainJson(hasReturns, extract))) {
+        for (PlainJson range : of(content, false, extract, () -> new PlainJson(file, hasReturns, extract))) {
             for (Map.Entry<String, Field> each : range.fields.entrySet()) {
-                all.computeIfAbsent(each.getKey(), _ -> new TypeGuess()).addAll(each.getValue().guess, lines);
+                all.computeIfAbsent(each.getKey(), name -> new TypeGuess(file.typeOf(name)))
+                        .addAll(each.getValue().guess, lines);
             }
             lines += range.lines;
         }
@@ -99,6 +113,10 @@ final class PlainJson extends PlainScan {
                 return NOT_PLAIN;
             }
             add(field.guess, begin, end);
+            if (isRewritten) {
+                field.guess.markRewritten();
+                isRewritten = false;
+            }
             if (field.column != null) {
                 extract(field.column, begin, end);
             }
@@ -118,7 +136,8 @@ final class PlainJson extends PlainScan {
         if (end < 0 || fields.size() > TextFile.COLUMNS_MAX) {
             return false;
         }
-        before.next = fields.computeIfAbsent(text(at + 1, end - 1), name -> new Field(name, extracted.column(name)));
+        before.next = fields.computeIfAbsent(
+                text(at + 1, end - 1), name -> new Field(name, file.typeOf(name), extracted.column(name)));
         return true;
     }
 
@@ -133,7 +152,7 @@ final class PlainJson extends PlainScan {
                                         : Forms.ofTime(bytes, from + 1, to - 1));
             case 't', 'f' -> guess.knows(Forms.TRUE);
             case '{', '[' -> guess.knows(Forms.NESTED);
-            default -> guess.knows(Forms.of(bytes, from, to));
+            default -> guess.addIfKnown(bytes, from, to);
         };
         if (!isKnown) {
             addNew(guess, from, to);
@@ -222,12 +241,29 @@ final class PlainJson extends PlainScan {
     private int number(int from) {
         int first = bytes[from] == '-' ? from + 1 : from;
         int at = digits(first, bytes[first] == '0' ? 1 : DIGITS_MAX);
+        int point = at;
         if (at >= 0 && bytes[at] == '.') {
             at = digits(at + 1, 2 * DIGITS_MAX);
         }
-        return at >= 0 && (bytes[at] | ' ') == 'e'
-                ? digits(bytes[at + 1] == '-' || bytes[at + 1] == '+' ? at + 2 : at + 1, 2)
-                : at;
+        if (at < 0) {
+            return NOT_PLAIN;
+        }
+        if ((bytes[at] | ' ') == 'e') {
+            isRewritten = true;
+            return digits(bytes[at + 1] == '-' || bytes[at + 1] == '+' ? at + 2 : at + 1, 2);
+        }
+        isRewritten |= at == point
+                ? first > from && (bytes[first] == '0' || at - first == DIGITS_MAX)
+                : !isShortest(from, point, at);
+        return at;
+    }
+
+    /// Whether a number with a point is surely written as DuckDB would write its double.
+    private boolean isShortest(int from, int point, int to) {
+        boolean endsWithZero = bytes[to - 1] == '0';
+        return to - from <= EXACT_LENGTH_MAX
+                && !(endsWithZero && (to > point + 2 || bytes[from] == '-'))
+                && !(to - point >= TINY.length && has(point - 1, TINY));
     }
 
     private int digits(int from, int most) {
@@ -256,6 +292,7 @@ final class PlainJson extends PlainScan {
         if (Character.isSurrogate(first)) {
             return Character.isSurrogatePair(first, escaped(at + 6)) ? at + 12 : NOT_PLAIN;
         }
+        isRewritten |= first < ' ';
         return first == 0 ? NOT_PLAIN : at + 6;
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hypha.sql.SqlException;
 import dev.hypha.text.TextInput;
 import dev.hypha.text.TextOptions;
+import dev.hypha.text.internal.Ambiguities;
 import dev.hypha.text.internal.MissingValues;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -18,6 +19,7 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,6 +33,7 @@ final class TextFile {
 
     final Path path;
     final TextOptions options;
+    final Ambiguities ambiguities;
 
     /// Types by name, in their order.
     final Map<String, String> declared;
@@ -38,15 +41,17 @@ final class TextFile {
     final List<Field> fields = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
+    private final LongSummaryStatistics repeatedHeaders = new LongSummaryStatistics();
     private long skippedLines;
     private String firstSkipped = "";
 
     /// @param type the declared one, or empty
     record Field(String key, String name, String type, TypeGuess guess) {}
 
-    TextFile(Path path, TextOptions options, Map<String, String> declared) {
+    TextFile(Path path, Map<String, String> options, Map<String, String> declared) {
         this.path = path;
-        this.options = options;
+        this.options = TextOptions.of(options);
+        this.ambiguities = Ambiguities.of(options);
         this.declared = declared;
     }
 
@@ -59,13 +64,18 @@ final class TextFile {
         return options.renamed().getOrDefault(written.strip(), written).strip();
     }
 
-    Field add(String key, String name) {
-        String type = declared.entrySet().stream()
+    /// The declared type of a column, or empty.
+    String typeOf(String name) {
+        return declared.entrySet().stream()
                 .filter(each -> each.getKey().equalsIgnoreCase(name))
                 .map(Map.Entry::getValue)
                 .findAny()
                 .orElse("");
-        fields.add(new Field(key, name, type, new TypeGuess()));
+    }
+
+    Field add(String key, String name) {
+        String type = typeOf(name);
+        fields.add(new Field(key, name, type, new TypeGuess(type)));
         return fields.getLast();
     }
 
@@ -110,6 +120,12 @@ final class TextFile {
         skippedLines += lines;
     }
 
+    /// Counts a line that equals the header, and returns whether it is left out.
+    boolean skipsRepeatedHeader(long line) {
+        repeatedHeaders.accept(line);
+        return !ambiguities.keepsRepeatedHeaders();
+    }
+
     void skipUnfinished(long line) {
         losses.add("line " + line + " of " + path + " is left out, because it is the last one and unfinished");
     }
@@ -120,23 +136,37 @@ final class TextFile {
             losses.add(skippedLines + (skippedLines == 1 ? " line" : " lines") + " of " + path
                     + " left out; the first: " + firstSkipped);
         }
+        long repeated = repeatedHeaders.getCount();
+        if (repeated > 0 && ambiguities.headerIsRow().isEmpty()) {
+            losses.add("line " + repeatedHeaders.getMin() + " of " + path + " equals the header, and is left out"
+                    + (repeated > 1 ? ", like " + (repeated - 1) + " more" : "")
+                    + "; the option repeated-header=read keeps such rows, and repeated-header=skip hides this note");
+        }
         Optional<Character> ofOthers = fields.stream()
                 .flatMap(each -> each.guess.provenSign().stream())
                 .findFirst();
         addPathColumns();
-        return new FileContent(
-                fields.stream()
-                        .map(each -> each.guess.describe(
-                                path.toString(),
-                                each,
-                                each.guess.sign.decide(
-                                        decimal, each.type.matches("BIGINT|INTEGER|HUGEINT"), ofOthers, separator)))
-                        .toList(),
-                losses,
-                notes,
-                rowBytes,
-                width,
-                csvOptions);
+        List<FileColumn> columns = new ArrayList<>();
+        for (Field each : fields) {
+            boolean isWhole = each.type.matches("BIGINT|INTEGER|HUGEINT");
+            columns.add(each.guess.describe(this, each, each.guess.sign.decide(decimal, isWhole, ofOthers, separator)));
+            notePlus(each, columns.getLast());
+        }
+        return new FileContent(columns, losses, notes, rowBytes, width, csvOptions);
+    }
+
+    /// `+1000` beside `-1000` may also be the offset of a time zone.
+    private void notePlus(Field field, FileColumn column) {
+        if (field.type.isEmpty()
+                && column.is(FileColumn.Kind.NUMBER)
+                && ambiguities.plusIsSign().isEmpty()) {
+            field.guess
+                    .firstPlus()
+                    .ifPresent(
+                            value -> notes.add(
+                                    "the column " + field.name + " of " + path + " has " + value
+                                            + ", which is read as a number; the option plus=text keeps it as written, and plus=number hides this note"));
+        }
     }
 
     private void addPathColumns() {

@@ -1,5 +1,7 @@
 package dev.hypha.sql.duckdb.internal.child;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.fasterxml.jackson.core.JsonToken;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.text.RowFields;
@@ -9,7 +11,10 @@ import dev.hypha.text.internal.WrittenTime;
 import java.math.BigInteger;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,6 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out what all values of a column could be. It sees each of them, so no later line can contradict it.
+/// The result is the same however the rows are divided into ranges.
 final class TypeGuess {
     private static final Pattern POINT = Pattern.compile(FileColumn.WITH_POINT);
     private static final Pattern COMMA = Pattern.compile(FileColumn.WITH_COMMA);
@@ -37,8 +43,16 @@ final class TypeGuess {
     final DecimalSign sign = new DecimalSign();
     private long kinds = -1;
     private int sampled;
-    private int alike;
-    private @Nullable Example first;
+
+    /// The values of the sample that look like numbers or dates.
+    private final BitSet alike = new BitSet();
+
+    /// The first value of each class, in their order. Only these can change `kinds` and `odd`.
+    private final List<First> firsts = new ArrayList<>();
+
+    private final BitSet classes = new BitSet();
+    private final @Nullable NumberRange range;
+    private boolean isRewritten;
     private @Nullable Example odd;
 
     /// A plus begins a telephone number, unless the column has a minus too.
@@ -56,6 +70,13 @@ final class TypeGuess {
         static @Nullable Example either(@Nullable Example own, @Nullable Example later, long linesBefore) {
             return own != null || later == null ? own : new Example(later.value, later.line + linesBefore);
         }
+    }
+
+    private record First(Example example, long found, boolean isCode) {}
+
+    /// @param type the declared one, or empty
+    TypeGuess(String type) {
+        range = NumberRange.of(type).orElse(null);
     }
 
     /// A field of a row, which may be anything.
@@ -97,18 +118,47 @@ final class TypeGuess {
 
     private void add(String value, long found, long line) {
         if (sampled < SAMPLE) {
-            sampled++;
-            alike += found != 0 || looksTyped(value) ? 1 : 0;
+            alike.set(sampled++, found != 0 || looksTyped(value));
         }
+        if (range != null && (found & Kind.NUMBER.bit()) != 0) {
+            range.add(value);
+        }
+        if (!hasWords()) {
+            addClass(
+                    value,
+                    line,
+                    found,
+                    (found & ~Kind.TEXT.bit()) == 0 && CODE.matcher(value).matches());
+        }
+        isSettled = hasWords() && sampled == SAMPLE;
+    }
+
+    private void addClass(String value, long line, long found, boolean isCode) {
+        int number = 2 * (int) found + (isCode ? 1 : 0);
+        if (classes.get(number)) {
+            return;
+        }
+        classes.set(number);
+        Example example = new Example(value, line);
         boolean wasText = isText();
+        boolean hadTimes = !isEmpty() && (kinds & Kind.TIME.bit()) != 0;
+        firsts.add(new First(example, found, isCode));
         kinds &= found | Kind.TEXT.bit();
-        first = first == null ? new Example(value, line) : first;
-        if (odd == null
-                && isText()
-                && ((found & ~Kind.TEXT.bit()) == 0 ? !CODE.matcher(value).matches() : !wasText)) {
-            odd = new Example(value, line);
+        // Numbers may stand beside codes without a note, but dates may not.
+        boolean isNoNumber = (found & ~Kind.TEXT.bit()) == 0 || (found & Kind.TIME.bit()) != 0;
+        if (odd == null && isText() && (isCode ? hadTimes : isNoNumber || !wasText)) {
+            odd = example;
         }
-        isSettled = odd != null && sampled == SAMPLE;
+    }
+
+    /// Whether a value was neither of a kind nor a code.
+    private boolean hasWords() {
+        return classes.get(0);
+    }
+
+    /// Says that DuckDB's parser of JSON may write a value in another way.
+    void markRewritten() {
+        isRewritten = true;
     }
 
     private static boolean looksTyped(String value) {
@@ -126,6 +176,15 @@ final class TypeGuess {
         return isSettled;
     }
 
+    /// Takes a value that may be a number, if its form is known. Otherwise the caller adds it at once.
+    boolean addIfKnown(byte[] bytes, int from, int to) {
+        boolean isKnown = knows(Forms.of(bytes, from, to));
+        if (isKnown && range != null && !range.hasRoomFor(to - from) && (kinds & Kind.NUMBER.bit()) != 0) {
+            range.add(new String(bytes, from, to - from, ISO_8859_1));
+        }
+        return isKnown;
+    }
+
     /// Whether a value of a form need not be added. If it must, the caller does so at once.
     boolean knows(int form) {
         if ((knownForms & form) != 0) {
@@ -137,13 +196,16 @@ final class TypeGuess {
 
     /// Takes what was found in the rows that follow.
     void addAll(TypeGuess later, long linesBefore) {
-        boolean wasText = isText() || later.isText();
-        kinds &= later.kinds;
-        if (sampled < SAMPLE) {
-            sampled += later.sampled;
-            alike += later.alike;
+        for (First each : later.firsts) {
+            addClass(each.example.value, each.example.line + linesBefore, each.found, each.isCode);
         }
-        odd = Example.either(odd, isText() && !wasText ? later.first : later.odd, linesBefore);
+        for (int each = 0; each < later.sampled && sampled < SAMPLE; each++) {
+            alike.set(sampled++, later.alike.get(each));
+        }
+        if (range != null && later.range != null) {
+            range.addAll(later.range);
+        }
+        isRewritten |= later.isRewritten;
         plus = Example.either(plus, later.plus, linesBefore);
         hasMinus |= later.hasMinus;
         isBare &= later.isBare;
@@ -191,7 +253,7 @@ final class TypeGuess {
     }
 
     private long ofTime(String value) {
-        if ((kinds & Kind.TIME.bit()) == 0) {
+        if (isSettled) {
             return 0;
         }
         Matcher time = TIME.matcher(value);
@@ -213,24 +275,38 @@ final class TypeGuess {
         return sign.proven().filter(_ -> (kinds & Kind.NUMBER.bit()) != 0);
     }
 
-    FileColumn describe(String file, TextFile.Field field, DecimalSign.Reading reading) {
+    /// The first value with a plus in front, and its line.
+    Optional<String> firstPlus() {
+        return Optional.ofNullable(plus).map(it -> "'" + RowFields.shown(it.value) + "' in line " + it.line);
+    }
+
+    FileColumn describe(TextFile file, TextFile.Field field, DecimalSign.Reading reading) {
         boolean hasNumbers = (kinds & Kind.NUMBER.bit()) != 0;
         boolean fitsSign = reading.sign().filter(sign::allows).isPresent();
         boolean isComma = reading.sign().equals(Optional.of(','));
-        @Nullable Example code = hasMinus ? null : plus;
+        @Nullable Example code = file.ambiguities.plusIsSign().orElse(hasMinus) ? null : plus;
         @Nullable
-        Example shown = odd == null && code != null && !CODE.matcher(code.value).matches() ? code : odd;
+        Example shown = odd == null
+                        && code != null
+                        && file.ambiguities.plusIsSign().isEmpty()
+                        && !CODE.matcher(code.value).matches()
+                ? code
+                : odd;
         String why = "";
         if (hasNumbers && !fitsSign) {
             why = "it " + reading.doubt().orElse("has numbers with the other decimal sign");
-        } else if (shown != null && alike * 2 >= sampled) {
+        } else if (shown != null && alike.cardinality() * 2 >= sampled) {
             why = "line " + shown.line + " has '" + RowFields.shown(shown.value) + "'"
                     + (MissingValues.isWord(shown.value) ? " (the option 'null' names words for NULL)" : "");
         }
         boolean isRead =
                 fitsSign && (field.type().isEmpty() ? hasNumbers : field.type().matches(".*INT.*|DOUBLE|DECIMAL.*"));
+
+        Kind needed = field.type().equals("INTEGER") ? Kind.LONG : Kind.NUMBER;
+        boolean isInRange =
+                (kinds & needed.bit()) != 0 && fitsSign && code == null && range != null && range.allFit(isComma);
         return new FileColumn(
-                file,
+                file.path.toString(),
                 field.key(),
                 field.name(),
                 code != null || !fitsSign ? Kind.TEXT.bit() : kinds,
@@ -243,6 +319,8 @@ final class TypeGuess {
                                         && !field.type().isEmpty()
                                         && !field.type().equals("VARCHAR"))
                         ? reading.doubt().orElse("")
-                        : "");
+                        : "",
+                isInRange ? field.type() : "",
+                isRewritten);
     }
 }

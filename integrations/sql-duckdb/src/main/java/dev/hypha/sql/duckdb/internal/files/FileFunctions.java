@@ -144,7 +144,7 @@ final class FileFunctions {
     static Description prepare(String table, Optional<Set<String>> used) throws InterruptedException {
         Engines engines = Engines.of(TaskContext.current().runtime());
         List<Session> borrowed = new ArrayList<>();
-        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), used, () -> {
+        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), ColumnUse.of(used), () -> {
             borrowed.add(borrow(engines));
             return borrowed.getLast();
         })) {
@@ -170,27 +170,20 @@ final class FileFunctions {
         Engines engines = Engines.of(TaskContext.current().runtime());
         try {
             FileTable files = allowed(engines, table);
-            try (Session session = borrow(engines);
-                    LocalTables.Lease open = engines.tables().open(files, Optional.empty(), () -> session)) {
+            try (Session session = borrow(engines)) {
                 ParsedQuery query = ParsedQuery.of(session, sql, Values.readList(ByteBuffer.wrap(parameters)));
                 if (!Set.of(table).containsAll(query.tables())) {
                     throw SqlException.Kind.REFUSED.because("a fragment of " + table + " reads " + query.tables());
                 }
-                session.run("SET preserve_insertion_order = false");
-                session.restrictTo(open.table().paths());
-                session.run("CREATE VIEW " + SqlText.name(table) + " AS "
-                        + open.table()
-                                .select(
-                                        columns.stream()
-                                                .map(TableColumn::column)
-                                                .toList(),
-                                        TaskContext.current()
-                                                .runtime()
-                                                .self()
-                                                .id()
-                                                .name(),
-                                        query.columnsOf(table)));
-                return run(session, query.printed(session), engines.parts());
+                ColumnUse use = ColumnUse.of(query.columnsOf(table)).withTypes(columns);
+                try (LocalTables.Lease open = engines.tables().open(files, use, () -> session)) {
+                    session.run("SET preserve_insertion_order = false");
+                    session.restrictTo(open.table().paths());
+                    String node = TaskContext.current().runtime().self().id().name();
+                    session.run("CREATE VIEW " + SqlText.name(table) + " AS "
+                            + open.table().select(use, node));
+                    return run(session, query.printed(session), engines.parts());
+                }
             }
         } catch (SqlException e) {
             return new Part(0, 0, new byte[0], "", Refusal.of(e));

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,10 +27,12 @@ public final class LocalTables {
     private static final int KEPT_MAX = 100;
 
     private final Supplier<Path> folder;
-    private final Map<FileTable, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
 
     /// For each copy of text files, how many queries and slots use it.
     private final Map<Path, Integer> users = new HashMap<>();
+
+    private record Key(FileTable table, ReadPath path) {}
 
     private static final class Slot {
         /// Lets one query read the files while others wait for it.
@@ -74,17 +75,14 @@ public final class LocalTables {
 
     /// Opens a table as its files are now.
     ///
-    /// @param used the columns that the next query uses, if they are known; it only affects the speed
-    /// @param sessions is asked only if files have changed, and before any lock is taken
+    /// @param sessions is asked only if files must be read, and before any lock is taken
     /// @throws SqlException if a file cannot be read
-    public Lease open(FileTable table, Optional<Set<String>> used, Sessions sessions) throws InterruptedException {
+    public Lease open(FileTable table, ColumnUse use, Sessions sessions) throws InterruptedException {
         Optional<BucketFiles> objects = Optional.empty();
         try {
             objects = ObjectPath.is(table.path()) ? Optional.of(BucketFiles.of(table)) : Optional.empty();
             List<DataFile> files = objects.isPresent() ? objects.get().files() : DataFile.of(table);
-            Slot slot = slotOf(table);
-            Optional<Lease> known = ifUnchanged(slot, files);
-            Lease lease = known.isPresent() ? known.get() : read(slot, table, files, used, sessions.get());
+            Lease lease = open(table, files, use, sessions);
             lease.downloads = objects.map(BucketFiles::copies);
             objects = Optional.empty();
             return lease;
@@ -92,37 +90,55 @@ public final class LocalTables {
             throw SqlException.Kind.FILE.because(
                     "the table " + table.name() + " has no files: " + e.getFile() + " does not exist");
         } catch (IOException | IllegalArgumentException e) { // the second for a wrong pattern or path
-            throw SqlException.Kind.FILE.because(
-                    "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + e);
+            throw unreadable(table, e);
         } finally {
             objects.ifPresent(unused -> unused.copies().close());
         }
     }
 
-    private Lease read(Slot slot, FileTable table, List<DataFile> files, Optional<Set<String>> used, Session session)
+    /// Opens the same files again, now that the types of the query's columns are known.
+    ///
+    /// @param described must stay open as long as the result
+    public Lease reopen(FileTable table, Lease described, ColumnUse use, Session session) throws InterruptedException {
+        try {
+            return described.table.serves(use, ReadPath.current())
+                    ? new Lease(described.table)
+                    : open(table, described.table.files(), use, () -> session);
+        } catch (IOException e) {
+            throw unreadable(table, e);
+        }
+    }
+
+    private static SqlException unreadable(FileTable table, Exception cause) {
+        return SqlException.Kind.FILE.because(
+                "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + cause);
+    }
+
+    private Lease open(FileTable table, List<DataFile> files, ColumnUse use, Sessions sessions)
+            throws IOException, InterruptedException {
+        Key key = new Key(table, ReadPath.current());
+        Slot slot = slotOf(key);
+        Optional<Lease> known = ifServing(slot, files, use, key.path);
+        return known.isPresent() ? known.get() : read(slot, key, files, use, sessions.get());
+    }
+
+    private Lease read(Slot slot, Key key, List<DataFile> files, ColumnUse use, Session session)
             throws IOException, InterruptedException {
         while (!slot.opening.tryLock(session.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
             // The next round finds that the deadline has passed.
         }
         List<Path> made = new ArrayList<>();
         try {
-            Optional<Lease> known = ifUnchanged(slot, files);
+            Optional<Lease> known = ifServing(slot, files, use, key.path);
             if (known.isPresent()) {
                 return known.get();
             }
+            TextReading reading = new TextReading(session, key.table, key.path, use, () -> {
+                made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
+                return made.getLast();
+            });
             try (Lease earlier = latest(slot).orElse(null)) {
-                return keep(
-                        slot,
-                        OpenTable.of(
-                                session,
-                                table,
-                                files,
-                                used,
-                                earlier == null ? List.of() : earlier.table.texts(),
-                                () -> {
-                                    made.add(folder.get().resolve("copy-" + UUID.randomUUID() + ".parquet"));
-                                    return made.getLast();
-                                }));
+                return keep(slot, OpenTable.of(reading, files, earlier == null ? List.of() : earlier.table.texts()));
             }
         } finally {
             slot.opening.unlock();
@@ -130,8 +146,8 @@ public final class LocalTables {
         }
     }
 
-    private synchronized Slot slotOf(FileTable table) {
-        Slot slot = slots.computeIfAbsent(table, _ -> new Slot());
+    private synchronized Slot slotOf(Key key) {
+        Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
         if (slots.size() > KEPT_MAX) {
             Slot eldest = slots.remove(slots.keySet().iterator().next());
             replace(Objects.requireNonNull(eldest), null);
@@ -143,9 +159,9 @@ public final class LocalTables {
         return Optional.ofNullable(slot.latest).map(Lease::new);
     }
 
-    private synchronized Optional<Lease> ifUnchanged(Slot slot, List<DataFile> files) {
+    private synchronized Optional<Lease> ifServing(Slot slot, List<DataFile> files, ColumnUse use, ReadPath path) {
         return Optional.ofNullable(slot.latest)
-                .filter(table -> table.standsFor(files))
+                .filter(table -> table.standsFor(files) && table.serves(use, path))
                 .map(Lease::new);
     }
 

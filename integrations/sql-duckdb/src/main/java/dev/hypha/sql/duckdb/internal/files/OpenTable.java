@@ -2,7 +2,6 @@ package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.Progress;
 import dev.hypha.spi.internal.ObjectCopies;
-import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.process.Session;
@@ -19,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,24 +49,16 @@ public final class OpenTable {
     }
 
     /// @param earlier what may still stand for some of the files
-    /// @param newFile names a file for each further copy
-    static OpenTable of(
-            Session session,
-            FileTable table,
-            List<DataFile> files,
-            Optional<Set<String>> used,
-            List<TextSource> earlier,
-            Supplier<Path> newFile)
+    static OpenTable of(TextReading reading, List<DataFile> files, List<TextSource> earlier)
             throws IOException, InterruptedException {
+        Session session = reading.session();
+        FileTable table = reading.table();
         Set<DataFile> rest = new LinkedHashSet<>(files);
         rest.removeIf(each -> isLeftOut(each, table));
         List<TextSource> texts = new ArrayList<>();
         for (TextSource each : earlier) {
             if (rest.containsAll(each.files()) && each.paths().allMatch(Files::exists)) {
-                texts.add(
-                        each instanceof PlainText plain && plain.isWorthCopying()
-                                ? plain.copied(session, newFile)
-                                : each);
+                texts.add(reading.prepare(each));
                 each.files().forEach(rest::remove);
             }
         }
@@ -83,20 +73,20 @@ public final class OpenTable {
         }
         long done = 0;
         long total = unread.stream().mapToLong(DataFile::size).sum();
-        for (List<DataFile> group : TextCopy.groups(unread)) {
+        for (List<DataFile> group : TextCopy.groups(unread, reading.path())) {
             session.report(new Progress(
                     done,
                     total,
                     ObjectCopies.withObjects("reading " + group.getFirst().path())));
-            Optional<PlainText> plain = PlainText.of(session, table, group.getFirst(), used, newFile);
-            if (plain.isEmpty()) {
-                texts.add(TextCopy.of(session, table, group, newFile.get()));
-            } else {
-                texts.add(
-                        texts.stream().filter(PlainText.class::isInstance).count() < PLAIN_FILES_MAX
-                                ? plain.get()
-                                : plain.get().copied(session, newFile));
-            }
+            TextSource source = reading.read(group);
+            texts.add(
+                    source instanceof PlainText plain
+                                    && texts.stream()
+                                                    .filter(PlainText.class::isInstance)
+                                                    .count()
+                                            >= PLAIN_FILES_MAX
+                            ? reading.tryCopy(plain)
+                            : source);
             done += group.stream().mapToLong(DataFile::size).sum();
         }
         Map<DataFile, Integer> places = new HashMap<>();
@@ -111,12 +101,18 @@ public final class OpenTable {
                 && SURELY_UNFINISHED.matcher(file.path().toString()).matches();
     }
 
-    /// Whether a query of these files can use it as it is. Cleaners of temporary folders delete old copies.
+    /// Whether it has the rows of these files. Cleaners of temporary folders delete old copies.
     boolean standsFor(List<DataFile> now) {
-        return files.equals(now)
-                && texts.stream()
-                        .allMatch(each -> each.paths().allMatch(Files::exists)
-                                && !(each instanceof PlainText plain && plain.isWorthCopying()));
+        return files.equals(now) && texts.stream().flatMap(TextSource::paths).allMatch(Files::exists);
+    }
+
+    /// Whether a query can read it as it is.
+    boolean serves(ColumnUse use, ReadPath path) {
+        return texts.stream().allMatch(each -> each.serves(use, path));
+    }
+
+    List<DataFile> files() {
+        return files;
     }
 
     List<TextSource> texts() {
@@ -188,17 +184,12 @@ public final class OpenTable {
     }
 
     /// Returns a query of its rows, with the columns of the whole table.
-    public String select(List<Column> wanted, String node, Optional<Set<String>> used) {
+    public String select(ColumnUse use, String node) {
         for (TextSource each : texts) {
             if (each instanceof PlainText plain) {
                 plain.reads().incrementAndGet();
             }
         }
-        return new TableView(
-                        table,
-                        wanted,
-                        Optional.of(node).filter(_ -> hasOrigin),
-                        name -> used.isEmpty() || used.get().contains(name.toLowerCase(Locale.ROOT)))
-                .of(parquet, texts);
+        return new TableView(table, use, Optional.of(node).filter(_ -> hasOrigin)).of(parquet, texts);
     }
 }

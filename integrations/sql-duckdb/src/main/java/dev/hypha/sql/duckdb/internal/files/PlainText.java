@@ -3,26 +3,17 @@ package dev.hypha.sql.duckdb.internal.files;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hypha.sql.Column;
-import dev.hypha.sql.FileTable;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
-import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
-import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.sql.duckdb.internal.process.SqlText;
-import dev.hypha.text.TextOptions;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,52 +31,6 @@ record PlainText(
         List<String> extracted,
         AtomicInteger reads)
         implements TextSource {
-    /// Smaller files are copied together, because each costs a query some milliseconds.
-    static final long BYTES_MIN = 1 << 18;
-
-    /// A copy as Parquet costs about as much as so many queries, and makes all later ones quick.
-    private static final int READS_BEFORE_COPY = 3;
-
-    private static final int EXTRACTED_MAX = 16;
-
-    /// Returns empty if the file is not plain.
-    static Optional<PlainText> of(
-            Session session, FileTable table, DataFile file, Optional<Set<String>> used, Supplier<Path> newFile)
-            throws IOException, InterruptedException {
-        if (file.size() < BYTES_MIN) {
-            return Optional.empty();
-        }
-        Path path = file.mayGrow() ? Files.copy(file.path(), newFile.get()) : file.path();
-        Path extract = newFile.get();
-        // Parquet needs a column even to count rows.
-        List<String> named = used.filter(names -> names.size() <= EXTRACTED_MAX)
-                .map(names -> names.isEmpty() ? List.of(LINE) : List.copyOf(names))
-                .orElse(List.of());
-        return session.scan(table, file.path(), path, extract, named)
-                .map(content -> new PlainText(
-                        path,
-                        file,
-                        content,
-                        TextOptions.of(table.options()).nulls(),
-                        extract,
-                        Files.exists(extract) ? named : List.of(),
-                        new AtomicInteger()))
-                .filter(plain -> plain.columns()
-                        .allMatch(each -> plain.takes(
-                                each, TextColumn.describe(each, table).type())));
-    }
-
-    /// Only a copy knows the line of a value that does not fit, and how a number of JSON was written.
-    private boolean takes(FileColumn column, String type) {
-        if (type.equals("VARCHAR")) {
-            return isCsv() || column.is(Kind.NOTHING) || !column.is(Kind.NUMBER);
-        }
-        return column.fits(type)
-                || (type.equals("TIMESTAMP") && column.is(Kind.TIME))
-                || (type.equals("INTEGER") && column.is(Kind.LONG))
-                || (isCsv() && type.startsWith("DECIMAL") && column.is(Kind.NUMBER));
-    }
-
     private boolean isCsv() {
         return !content.csvOptions().isEmpty();
     }
@@ -105,19 +50,36 @@ record PlainText(
         return extracted.isEmpty() ? Stream.of(path) : Stream.of(path, extract);
     }
 
-    boolean isWorthCopying() {
-        return reads.get() >= READS_BEFORE_COPY;
+    @Override
+    public boolean hasLines() {
+        return false;
     }
 
-    /// Returns itself if a copy would not fit the budget.
-    TextSource copied(Session session, Supplier<Path> newFile) throws InterruptedException {
-        reads.set(Integer.MIN_VALUE); // a copy that fails is not tried again
-        TextCopy copy = new TextCopy(newFile.get(), files(), contents(), Optional.empty());
-        if (!copy.fits(session)) {
-            return this;
-        }
-        copy.write(session, rows(Map.of(), _ -> true));
-        return copy;
+    @Override
+    public boolean serves(ColumnUse use, ReadPath chosen) {
+        return namesBadLines(use) && !isWorthCopying(chosen) && !needsExtract(use, chosen);
+    }
+
+    boolean isWorthCopying(ReadPath chosen) {
+        return reads.get() >= chosen.readsBeforeCopy();
+    }
+
+    /// Whether the query must not read the text, because DuckDB would change how a value of JSON is written.
+    boolean needsExtract(ColumnUse use, ReadPath chosen) {
+        Map<String, String> types = use.types();
+        return !hasExtractFor(use)
+                && columns()
+                        .filter(each -> types.containsKey(each.lowerName()))
+                        .anyMatch(each -> chosen == ReadPath.EXTRACT
+                                || (each.isRewritten() && !"DOUBLE".equals(types.get(each.lowerName()))));
+    }
+
+    boolean hasExtractFor(ColumnUse use) {
+        return !extracted.isEmpty() && extracted.containsAll(usedNames(use));
+    }
+
+    List<String> usedNames(ColumnUse use) {
+        return columns().map(FileColumn::lowerName).filter(use::includes).toList();
     }
 
     /// The columns that DuckDB parses to their types at once, with these. It reads the others as texts.
@@ -135,31 +97,23 @@ record PlainText(
         return types;
     }
 
-    /// Returns a query with the columns of a [TextCopy].
-    ///
-    /// @param isUsed the columns that the query may use
-    String rows(Map<String, String> parsed, Predicate<String> isUsed) {
+    /// Returns a query with the columns of a [TextCopy]. Those that are not used may be NULL.
+    String rows(Map<String, String> parsed, ColumnUse use) {
         StringBuilder items = new StringBuilder(
                 "SELECT " + SqlText.literal(file.path()) + " AS " + FILE + ", NULL::BIGINT AS " + LINE);
-        boolean isExtracted = !extracted.isEmpty()
-                && columns()
-                        .map(FileColumn::name)
-                        .filter(isUsed)
-                        .allMatch(name -> extracted.contains(name.toLowerCase(Locale.ROOT)));
+        boolean isExtracted = hasExtractFor(use);
         Map<String, ObjectNode> groups = new TreeMap<>();
         for (FileColumn each : content.columns()) {
-            String name = each.name().toLowerCase(Locale.ROOT);
+            String name = each.lowerName();
             if (each.key().startsWith(FileColumn.CONSTANT)) {
                 items.append(", nullif(" + SqlText.literal(each.key().substring(1)) + ", '')");
             } else if (isExtracted) {
-                // DuckDB drops the columns that the query does not use.
+                // DuckDB may compute a column that the query does not use, as below a correlated subquery.
                 items.append(", CAST("
-                        + (extracted.contains(name)
-                                ? "hypha_extract.c" + extracted.indexOf(name)
-                                : "error('a column is not extracted')")
+                        + (extracted.contains(name) ? "hypha_extract.c" + extracted.indexOf(name) : "NULL")
                         + " AS " + parsed.getOrDefault(name, "VARCHAR") + ")");
             } else {
-                String group = isCsv() || isUsed.test(each.name()) ? "hypha_named" : "hypha_others";
+                String group = isCsv() || use.includes(each.name()) ? "hypha_named" : "hypha_others";
                 groups.computeIfAbsent(group, _ -> JsonNodeFactory.instance.objectNode())
                         .put(each.key(), parsed.getOrDefault(name, "VARCHAR"));
                 items.append(", " + group + "." + SqlText.name(each.key()));

@@ -14,15 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes the query that gives the files of one node the columns of the whole table. Those that they lack are NULL.
 ///
 /// @param node its name, if the table has the columns of a row's origin
-/// @param isUsed whether the query may use a column
-record TableView(FileTable table, List<Column> wanted, Optional<String> node, Predicate<String> isUsed) {
+record TableView(FileTable table, ColumnUse use, Optional<String> node) {
     static final List<TableColumn> ORIGIN =
             List.of(new TableColumn("_node", "VARCHAR", false), new TableColumn("_file", "VARCHAR", false));
 
@@ -33,8 +31,8 @@ record TableView(FileTable table, List<Column> wanted, Optional<String> node, Pr
         for (TextSource each : texts) {
             if (each instanceof PlainText plain) {
                 addCopies(copies, parts);
-                Map<String, String> parsed = plain.parsed(wanted);
-                parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, isUsed) + ")");
+                Map<String, String> parsed = plain.parsed(use.columns());
+                parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, use) + ")");
             } else if (each instanceof TextCopy wide && wide.query().isPresent()) {
                 addCopies(copies, parts);
                 parts.add(ofTexts(wide.columns(), Set.of()) + "FROM ("
@@ -70,11 +68,13 @@ record TableView(FileTable table, List<Column> wanted, Optional<String> node, Pr
     private String ofTexts(Stream<FileColumn> columns, Set<String> parsed) {
         Map<String, TextColumn> own = TextColumn.byName(columns);
         return select((key, column) -> Optional.ofNullable(own.get(key))
+                // DuckDB may compute an unused column, whose bad values must not end the query.
+                .filter(it -> use.includes(key) || it.converts(column.type()))
                 .map(it -> parsed.contains(key) ? SqlText.name(key) : it.as(checked(column))));
     }
 
     private String select(BiFunction<String, Column, Optional<String>> value) {
-        return wanted.stream()
+        return use.columns().stream()
                 .map(each -> value.apply(each.name().toLowerCase(Locale.ROOT), each)
                                 .orElseGet(() -> absent(each)) + " AS " + SqlText.name(each.name()))
                 .collect(Collectors.joining(", ", "SELECT ", " "));

@@ -8,7 +8,6 @@ import dev.hypha.sql.duckdb.internal.process.SqlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,8 +19,7 @@ record TextColumn(List<FileColumn> parts) {
     /// Groups columns by their names in lower case.
     static Map<String, TextColumn> byName(Stream<FileColumn> columns) {
         Map<String, TextColumn> all = new LinkedHashMap<>();
-        columns.forEach(each -> all.computeIfAbsent(
-                        each.name().toLowerCase(Locale.ROOT), _ -> new TextColumn(new ArrayList<>()))
+        columns.forEach(each -> all.computeIfAbsent(each.lowerName(), _ -> new TextColumn(new ArrayList<>()))
                 .parts
                 .add(each));
         return all;
@@ -54,44 +52,68 @@ record TextColumn(List<FileColumn> parts) {
                         + each.oddValue() + "; declare its type, or varchar if that is meant");
     }
 
+    /// Whether no value can fail to become one of a type.
+    boolean converts(String type) {
+        return parts.stream().allMatch(each -> each.converts(type));
+    }
+
     /// Returns the expression for its values. One that does not fit the type ends the query with its file and line.
+    ///
+    /// It calls `error` only if it must. DuckDB takes that function for volatile, and then stores the cross product
+    /// of the tables that a correlated subquery refers to, instead of joining them. A failing cast is no
+    /// substitute, because DuckDB may move it before the condition that leaves a bad row out.
     String as(String type) {
-        String text = SqlText.name(parts.getFirst().name().toLowerCase(Locale.ROOT));
         if (type.equals("VARCHAR")) {
-            return text;
+            return text();
         }
-        boolean isNumber = TableColumn.isNumber(type);
-        String plain = isNumber
-                        && !parts.stream()
-                                .allMatch(each -> each.is(Kind.HUGE) || (each.isBare() && each.is(Kind.NUMBER)))
-                ? bySign("replace(" + text + ", ',', '')", "replace(replace(" + text + ", '.', ''), ',', '.')")
-                : text;
-        if (parts.stream().allMatch(each -> each.fits(type))) {
-            return "CAST(nullif(" + plain + ", '') AS " + type + ")";
-        }
-        String value = "TRY_CAST(" + plain + " AS " + type + ")";
-        String fits = value + " IS NOT NULL";
-        if (isNumber) { // a cast would read 1,5 as 15, and round 1.5 to a whole number
-            String bare = "regexp_replace(" + text + ", '^\\+?(-?)0*([0-9])', '\\1\\2')";
-            fits += " AND regexp_full_match(" + bare + ", "
-                    + bySign(SqlText.literal(FileColumn.WITH_POINT), SqlText.literal(FileColumn.WITH_COMMA)) + ")"
-                    + (TableColumn.isWhole(type) ? " AND regexp_full_match(" + plain + ", '[-+]?[0-9]+(\\.0*)?')" : "");
-        }
-        boolean isTime = type.equals("DATE") || type.startsWith("TIMESTAMP");
-        if (isTime) { // a cast would read 14/03/26 as the year 14
-            fits += " AND NOT regexp_matches(" + text + ", '^\\s*[0-9]{1,2}[^0-9]')";
+        if (converts(type)) {
+            return "CAST(nullif(" + normalized(type) + ", '') AS " + type + ")";
         }
         String complaint =
-                "concat('" + SqlException.Kind.FILE.code() + " ', coalesce('line ' || " + TextSource.LINE
-                        + ", 'a line'), ' of ', " + TextSource.FILE
-                        + ", "
+                "concat('" + SqlException.Kind.FILE.code() + " line ', " + TextSource.LINE + ", ' of ', "
+                        + TextSource.FILE + ", "
                         + SqlText.literal(" cannot be read: the column "
-                                + parts.getFirst().name() + " has '") + ", left(" + text + ", 80), "
+                                + parts.getFirst().name() + " has '") + ", left(" + text() + ", 80), "
                         + SqlText.literal("', which is no " + type + "; correct it, set the option '"
-                                + (isTime ? "time-pattern" : "null") + "', or declare another type")
+                                + (isTime(type) ? "time-pattern" : "null") + "', or declare another type")
                         + ")";
-        return "CASE WHEN nullif(" + text + ", '') IS NULL THEN NULL WHEN " + fits + " THEN " + value + " ELSE error("
-                + complaint + ") END";
+        // The driver garbles and cuts off a message with a character of four bytes, such as an emoji.
+        complaint = "regexp_replace(" + complaint + ", '[\\x{10000}-\\x{10FFFF}]', '?', 'g')";
+        return "CASE WHEN " + fits(type) + " THEN TRY_CAST(nullif(" + normalized(type) + ", '') AS " + type
+                + ") ELSE error(" + complaint + ") END";
+    }
+
+    /// Returns the condition that a value is missing or of a type.
+    String fits(String type) {
+        String fits = "TRY_CAST(" + normalized(type) + " AS " + type + ") IS NOT NULL";
+        if (TableColumn.isNumber(type)) { // a cast would read 1,5 as 15, and round 1.5 to a whole number
+            String bare = "regexp_replace(" + text() + ", '^\\+?(-?)0*([0-9])', '\\1\\2')";
+            fits += " AND regexp_full_match(" + bare + ", "
+                    + bySign(SqlText.literal(FileColumn.WITH_POINT), SqlText.literal(FileColumn.WITH_COMMA)) + ")"
+                    + (TableColumn.isWhole(type)
+                            ? " AND regexp_full_match(" + normalized(type) + ", '[-+]?[0-9]+(\\.0*)?')"
+                            : "");
+        } else if (isTime(type)) { // a cast would read 14/03/26 as the year 14
+            fits += " AND NOT regexp_matches(" + text() + ", '^\\s*[0-9]{1,2}[^0-9]')";
+        }
+        return "nullif(" + text() + ", '') IS NULL OR (" + fits + ")";
+    }
+
+    private static boolean isTime(String type) {
+        return type.equals("DATE") || type.startsWith("TIMESTAMP");
+    }
+
+    private String text() {
+        return SqlText.name(parts.getFirst().lowerName());
+    }
+
+    /// Numbers get a decimal point, and lose their separators of thousands.
+    private String normalized(String type) {
+        return TableColumn.isNumber(type)
+                        && !parts.stream()
+                                .allMatch(each -> each.is(Kind.HUGE) || (each.isBare() && each.is(Kind.NUMBER)))
+                ? bySign("replace(" + text() + ", ',', '')", "replace(replace(" + text() + ", '.', ''), ',', '.')")
+                : text();
     }
 
     private String bySign(String withPoint, String withComma) {

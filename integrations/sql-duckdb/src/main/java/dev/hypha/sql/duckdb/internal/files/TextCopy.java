@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +25,7 @@ import java.util.stream.IntStream;
 /// files' texts, because their types also depend on other files and nodes.
 ///
 /// @param query reads the clean rows, which stand for the Parquet file if that is too wide to be written
-record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Optional<String> query)
+record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Optional<String> query, boolean hasLines)
         implements TextSource {
     private static final long GROUP_BYTES = 64 << 20;
     private static final int GROUP_FILES = 1_000;
@@ -31,14 +34,13 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Opt
     private static final long COLUMN_BYTES = 3_000_000;
 
     /// Puts small files together, because each copy costs milliseconds. One that may still grow stays alone.
-    static List<List<DataFile>> groups(List<DataFile> files) {
+    static List<List<DataFile>> groups(List<DataFile> files, ReadPath chosen) {
         List<List<DataFile>> groups = new ArrayList<>();
 
         long room = 0;
         for (DataFile each : files) {
-            long size = each.size() >= PlainText.BYTES_MIN || (files.size() < 20 && each.mayGrow())
-                    ? GROUP_BYTES
-                    : each.size();
+            long size =
+                    chosen.scans(each) || (files.size() < 20 && chosen.expectsGrowth(each)) ? GROUP_BYTES : each.size();
             if (size > room || groups.getLast().size() == GROUP_FILES) {
                 groups.add(new ArrayList<>());
                 room = GROUP_BYTES;
@@ -49,11 +51,11 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Opt
         return groups;
     }
 
-    static TextCopy of(Session session, FileTable table, List<DataFile> files, Path parquet)
+    static TextCopy of(Session session, FileTable table, List<DataFile> files, Path parquet, ReadPath chosen)
             throws InterruptedException, IOException {
         Path clean = session.folder().resolve("clean.csv");
         List<Path> paths = files.stream().map(DataFile::path).toList();
-        TextCopy copy = new TextCopy(parquet, files, session.clean(table, paths, clean), Optional.empty());
+        TextCopy copy = new TextCopy(parquet, files, session.clean(table, paths, clean), Optional.empty(), true);
         StringBuilder items = new StringBuilder(SqlText.list(paths) + "[f] AS " + FILE + ", l AS " + LINE);
         FileContent last = copy.contents.getLast();
         String types = IntStream.range(0, last.width())
@@ -78,17 +80,46 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Opt
             }
             items.append(", coalesce(" + String.join(", ", values) + ") AS " + SqlText.name(name));
         });
-        boolean fits = copy.fits(session);
+        boolean fits = chosen != ReadPath.WIDE_COPY && copy.fits(session);
         String query = "SELECT " + items + " FROM read_csv(" + SqlText.files(List.of(fits ? clean : parquet))
                 + ", columns = {f: 'INTEGER', l: 'BIGINT'" + types
                 + "}, auto_detect = false, header = false, quote = '\"', escape = '\"', new_line = '\\n', null_padding = true, allow_quoted_nulls = false, parallel = false, hive_partitioning = false, max_line_size = "
                 + rowBytes + ", buffer_size = " + rowBytes + ")";
         if (!fits) {
-            return new TextCopy(Files.move(clean, parquet), files, copy.contents, Optional.of(query));
+            return new TextCopy(Files.move(clean, parquet), files, copy.contents, Optional.of(query), true);
         }
         copy.write(session, query);
         Files.delete(clean);
         return copy;
+    }
+
+    /// Lets DuckDB check once the declared types that Hypha's readers cannot judge, such as `UUID`, so that queries
+    /// need no check of their own; see [TextColumn#as].
+    TextCopy withProvenTypes(Session session, FileTable table) throws InterruptedException {
+        Map<String, String> types = new LinkedHashMap<>();
+        List<String> checks = new ArrayList<>();
+        TextColumn.byName(columns()).forEach((name, column) -> {
+            TableColumn declared = TextColumn.describe(column.parts().getFirst(), table);
+            if (!declared.guessed() && !column.converts(declared.type())) {
+                types.put(name, declared.type());
+                checks.add("bool_and(" + column.fits(declared.type()) + ")");
+            }
+        });
+        if (checks.isEmpty()) {
+            return this;
+        }
+        String from = query.map(rows -> "FROM (" + rows + ")")
+                .orElse(ParquetFiles.from(List.of(path), ", hive_partitioning = false"));
+        Iterator<?> passed = session.run("SELECT " + String.join(", ", checks) + " " + from)
+                .getFirst()
+                .iterator();
+        types.keySet().removeIf(_ -> Objects.equals(passed.next(), false));
+        return new TextCopy(
+                path,
+                files,
+                contents.stream().map(each -> each.withProvenTypes(types)).toList(),
+                query,
+                hasLines);
     }
 
     boolean fits(Session session) {

@@ -4,6 +4,7 @@ import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// What a query reads in place of some text files, until one of them changes.
@@ -19,6 +20,23 @@ sealed interface TextSource permits TextCopy, PlainText {
 
     /// One for each file.
     List<FileContent> contents();
+
+    /// Whether [#LINE] has values.
+    boolean hasLines();
+
+    /// Whether a query can read it as it is.
+    default boolean serves(ColumnUse use, ReadPath chosen) {
+        return namesBadLines(use);
+    }
+
+    /// Whether it knows the line of each value that may not fit its type in a query.
+    default boolean namesBadLines(ColumnUse use) {
+        if (hasLines()) {
+            return true;
+        }
+        Map<String, String> types = use.types();
+        return columns().allMatch(each -> each.converts(types.getOrDefault(each.lowerName(), "VARCHAR")));
+    }
 
     /// All files that DuckDB may read.
     default Stream<Path> paths() {

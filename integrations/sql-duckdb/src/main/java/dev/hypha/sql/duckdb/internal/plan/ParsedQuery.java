@@ -271,6 +271,9 @@ public final class ParsedQuery {
 
     /// The names in lower case among which are all columns of a table that it uses; empty if it may use any.
     public Optional<Set<String>> columnsOf(String table) {
+        if (isDescription()) {
+            return Optional.of(Set.of());
+        }
         return UsedColumns.names(
                         tree,
                         references.stream()

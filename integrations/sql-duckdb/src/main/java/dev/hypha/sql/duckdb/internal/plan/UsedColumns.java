@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the columns of a table that a query may use. If it missed one, the query would fail, because the table then
-/// lacks it.
+/// Finds the columns of a table that a query may use. It must miss none: the others are not read, and are absent or
+/// NULL.
 final class UsedColumns {
     private UsedColumns() {}
 
@@ -40,7 +40,7 @@ final class UsedColumns {
         JsonNode select = reference.select();
         boolean starsCount = !isOnlyTestedForRows(tree, select);
         return Trees.all(select)
-                        .anyMatch(node -> Trees.bareName(node).equals(Optional.of(reference.alias()))
+                        .anyMatch(node -> mayBeRow(node, reference.alias())
                                 || node.path("relation_name").asText().equalsIgnoreCase(reference.alias()))
                 || Trees.own(select)
                         .anyMatch(node -> (starsCount && Trees.isOfClass(node, "STAR"))
@@ -48,6 +48,14 @@ final class UsedColumns {
                                 || Trees.is(node, "PIVOT")
                                 || node.path("ref_type").asText().equals("NATURAL")
                                 || (Trees.is(node, "BASE_TABLE") && Trees.has(node, "column_name_alias")));
+    }
+
+    /// Whether an expression is `t`, `main.t` or `t.to_json()`.
+    private static boolean mayBeRow(JsonNode node, String table) {
+        JsonNode names = node.path("column_names");
+        JsonNode function = node.path("qualified_name").path("path");
+        return Trees.key(names.path(names.size() - 1)).equals(table)
+                || Trees.key(function.path(function.size() - 2)).equals(table);
     }
 
     /// Whether it is the query of `exists (select * from ... where ...)`.

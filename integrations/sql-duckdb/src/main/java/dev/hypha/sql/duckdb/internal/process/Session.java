@@ -7,6 +7,7 @@ import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.RowReceiver;
 import dev.hypha.sql.SqlException;
+import dev.hypha.sql.duckdb.internal.child.Budget;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -71,6 +71,11 @@ public final class Session implements AutoCloseable {
     /// A folder that the database may read and write, and that is emptied when the session closes.
     public Path folder() {
         return child.queryFolder();
+    }
+
+    /// Whether the child is still busy with a request that has failed here, and so takes no other.
+    public boolean isWorking() {
+        return working;
     }
 
     public Deadline deadline() {
@@ -217,7 +222,7 @@ public final class Session implements AutoCloseable {
         if (now - memoryCheckedNanos >= ResidentMemory.PERIOD.toNanos()) {
             memoryCheckedNanos = now;
             if (child.residentBytes() > settings.memoryBytes()) {
-                throw beyond(settings.memoryBytes(), "memory", "sql.memory-bytes");
+                throw Budget.MEMORY.exceeded(settings.memoryBytes());
             }
         }
         if (now - diskCheckedNanos >= DISK_PERIOD_NANOS) {
@@ -230,20 +235,11 @@ public final class Session implements AutoCloseable {
     public void requireDisk(long more) {
         try (Stream<Path> files = Files.walk(folder())) {
             if (files.mapToLong(file -> file.toFile().length()).sum() + more > settings.diskBytes()) {
-                throw beyond(settings.diskBytes(), "temporary files", "sql.disk-bytes");
+                throw Budget.DISK.exceeded(settings.diskBytes());
             }
         } catch (IOException | UncheckedIOException e) {
             // DuckDB has just deleted a file; the next check counts again.
         }
-    }
-
-    private static SqlException beyond(long bytes, String what, String key) {
-        return SqlException.Kind.TOO_LARGE.because(String.format(
-                Locale.ROOT,
-                "the query needs more than %,d MB of %s; select fewer rows or columns, or raise %s",
-                bytes / 1_000_000,
-                what,
-                key));
     }
 
     @Override

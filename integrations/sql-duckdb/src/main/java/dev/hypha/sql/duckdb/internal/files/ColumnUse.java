@@ -1,0 +1,36 @@
+package dev.hypha.sql.duckdb.internal.files;
+
+import dev.hypha.sql.Column;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What a query reads of a table.
+///
+/// @param names in lower case, among which are all columns that it uses; empty if it may use any
+/// @param columns those of the whole table; none until all files of all nodes have been described
+public record ColumnUse(Optional<Set<String>> names, List<Column> columns) {
+    /// Before the types are known.
+    public static ColumnUse of(Optional<Set<String>> names) {
+        return new ColumnUse(names, List.of());
+    }
+
+    public ColumnUse withTypes(List<TableColumn> common) {
+        return new ColumnUse(names, common.stream().map(TableColumn::column).toList());
+    }
+
+    boolean includes(String column) {
+        return names.isEmpty() || names.get().contains(column.toLowerCase(Locale.ROOT));
+    }
+
+    /// The types of the used columns, by their names in lower case.
+    Map<String, String> types() {
+        return columns.stream()
+                .filter(each -> includes(each.name()))
+                .collect(Collectors.toMap(
+                        each -> each.name().toLowerCase(Locale.ROOT), Column::type, (first, _) -> first));
+    }
+}
