@@ -54,7 +54,7 @@ final class Tpch {
         }
     }
 
-    private static String typeOf(TpchColumn<?> column) {
+    static String typeOf(TpchColumn<?> column) {
         return switch (column.getType().getBase()) {
             case IDENTIFIER -> "BIGINT";
             case DOUBLE -> "DECIMAL(15,2)";
