@@ -148,6 +148,14 @@
   releases: [bdb0278]
   corrected: Beside a minus, a plus belongs to a number.
   today: 'source,target,value,time,note,types\n1,2,100.0,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,-1000.0,2026-03-14T12:01:00Z,b,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/signed-*]
+  releases: [bdb0278]
+  corrected: Beside a minus, a plus belongs to a number, unless an option says otherwise.
+  warns: the option plus=text keeps it as written
+- cases: [Queries.tables/header-as-row.csv]
+  releases: [bdb0278]
+  corrected: A repeated header is no row, unless an option says otherwise.
+  warns: the option repeated-header=read keeps such rows
 - cases: [Queries.tables/tab-in-text.csv]
   releases: [bdb0278]
   corrected: The comma divides all rows.

@@ -31,6 +31,7 @@ public final class Queries {
         shared = shared == null ? Sql.startEngine().local() : shared;
         try {
             SqlResult result = shared.with(FileTable.of("t", file)).query(ALL);
+            result.report().notes().forEach(System.out::println);
             StringJoiner lines = new StringJoiner("\n");
             lines.add(line(result.columns().stream().map(Column::name).toList()));
             result.rows().forEach(row -> lines.add(line(row)));
