@@ -166,6 +166,12 @@ exec_maven() {
     fi
     ;;
   esac
+  # Added for Hypha: the manifests name the commit. Maven keeps a jar whose files are unchanged, and so compiles nothing
+  # after a mere commit; jars for other projects are packed anew.
+  set -- "-Drelease.commit=$(sh "$(dirname "$0")/tools/commit")" "$@"
+  case " $* " in
+  *" install "* | *" deploy "*) set -- -Dmaven.jar.forceCreation "$@" ;;
+  esac
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }

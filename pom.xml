@@ -105,6 +105,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- Releases share the Maven version. mvnw sets the commit if git knows it. -->
+    <release.number>5</release.number>
+    <release.commit/>
+
     <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} ${test.jit.more}</argLine>
     <!-- CONTRIBUTING.md explains the tags. -DexcludedGroups=none runs all tests. -->
@@ -501,6 +505,12 @@
           <configuration>
             <!-- A module without code yet still builds. -->
             <skipIfEmpty>false</skipIfEmpty>
+            <archive>
+              <manifestEntries>
+                <Hypha-Release>${release.number}</Hypha-Release>
+                <Hypha-Commit>${release.commit}</Hypha-Commit>
+              </manifestEntries>
+            </archive>
           </configuration>
         </plugin>
         <plugin>

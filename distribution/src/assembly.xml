@@ -48,6 +48,11 @@
   </fileSets>
   <files>
     <file>
+      <source>src/archive-release.sh</source>
+      <outputDirectory>lib/launcher</outputDirectory>
+      <filtered>true</filtered>
+    </file>
+    <file>
       <source>${project.basedir}/../samples/target/samples-${project.version}.jar</source>
       <outputDirectory>samples/lib</outputDirectory>
       <destName>samples.jar</destName>

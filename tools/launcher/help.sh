@@ -293,3 +293,6 @@ END
 }
 
 usage_lab() { "$(root_of_this_script)/testkit-cluster/lab/lab.sh" --help; }
+
+# Takes the Maven version, the number of the release, and its commit, which may be empty.
+print_version() { printf 'hypha %s\nrelease %s%s\n' "$1" "$2" "${3:+ ($3)}"; }

@@ -14,6 +14,9 @@ user_sets() { [[ " ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:
 # Adds an option, unless the user's own options match the pattern.
 unless_set() { user_sets "$1" || JVM_OPTIONS+=("$2"); }
 
+# Tells nodes the commit of Hypha, if it is known.
+pass_commit() { [[ -z "$1" ]] || JVM_OPTIONS+=("-Dhypha.commit=$1"); }
+
 # Whether a command line starts a node or a console, and not one of their subcommands.
 is_server() { [[ ("$1" == node || "$1" == console) && "${2:--}" == [-@]* ]]; }
 

@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,6 +87,7 @@ class StartScriptTest {
         }
         Files.createDirectories(project.resolve("tools/launcher"));
         Files.copy(Checkout.file("hypha"), project.resolve("hypha"));
+        Files.copy(Checkout.file("tools/commit"), project.resolve("tools/commit"));
         try (Stream<Path> parts = Files.list(Checkout.file("tools/launcher"))) {
             for (Path part : parts.toList()) {
                 Files.copy(part, project.resolve("tools/launcher").resolve(part.getFileName()));
@@ -111,6 +113,20 @@ class StartScriptTest {
     @Test
     void buildsAndStartsWhatWasAskedFor() throws IOException, InterruptedException {
         assertBuildsAndStarts(hypha(SILENT_BUILD));
+    }
+
+    @Test
+    void theVersionHasTheReleaseAndNodesGetItsCommitIfGitKnowsOne() throws IOException, InterruptedException {
+        Files.writeString(
+                project.resolve("pom.xml"), "  <version>1.2</version>\n    <release.number>7</release.number>\n");
+        shell("echo 'echo 8d41c07' >jdk/git; chmod +x jdk/git");
+        String withGit = "PATH=\"$PWD/jdk:$PATH\"; ";
+        assertEquals("hypha 1.2\nrelease 7\n", shell(withGit + "./hypha --version"));
+
+        Files.createFile(project.resolve(".git"));
+        assertEquals("hypha 1.2\nrelease 7\n", shell("./hypha --version"));
+        assertEquals("hypha 1.2\nrelease 7 (8d41c07)\n", shell(withGit + "./hypha --version"));
+        assertHas(hypha(withGit), "-Dhypha.commit=8d41c07");
     }
 
     private static void assertBuildsAndStarts(String said) {

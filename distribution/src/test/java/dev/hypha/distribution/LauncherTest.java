@@ -3,8 +3,10 @@ package dev.hypha.distribution;
 import static dev.hypha.testkit.coordination.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.cluster.HyphaRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +61,11 @@ class LauncherTest {
 
     @Test
     void helpVersionAndCompletionNeedNoJava() throws Exception {
-        assertEquals("hypha 1.2-SNAPSHOT\n", shell("hypha --version"));
+        assertLinesMatch(
+                List.of(
+                        "hypha 1.2-SNAPSHOT",
+                        "release " + HyphaRelease.current().number() + "( \\(\\w{7,}\\))?"),
+                shell("hypha --version").lines().toList());
         for (String command :
                 shell("hypha __complete '' | grep -v '^-'").lines().toList()) {
             String help = shell("hypha " + command + " --help");

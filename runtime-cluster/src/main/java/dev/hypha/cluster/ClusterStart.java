@@ -185,6 +185,7 @@ record ClusterStart(
             throw e;
         }
         node.setUpBy(prepared);
+        announceRelease(node);
         node.inspection().rememberEnded();
         if (settings.holdCalls) {
             node.holdCalls();
@@ -237,6 +238,13 @@ record ClusterStart(
             }
             throw e;
         }
+    }
+
+    private void announceRelease(Node node) {
+        HyphaRelease release = HyphaRelease.current();
+        LOG.info("node {} runs Hypha {}, release {}", identity.id(), Version.CURRENT, release.text());
+        Map<String, Long> byCommit = Map.of(release.commit().orElse("unknown"), (long) release.number());
+        node.services().metrics().provideEach("hypha.node.release", () -> byCommit);
     }
 
     /// Starts the services that are configured. Those of a client start on first use.

@@ -108,6 +108,12 @@ final class Operations {
         return application.join();
     }
 
+    /// Returns which release of Hypha the node runs.
+    @DistributedFunction(name = "dev.hypha.cluster.release", idempotent = true)
+    HyphaRelease release() {
+        return HyphaRelease.current();
+    }
+
     /// Returns the tasks of the node.
     ///
     /// @param query selects the tasks

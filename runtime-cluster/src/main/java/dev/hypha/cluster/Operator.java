@@ -35,6 +35,7 @@ import dev.hypha.core.TaskReport;
 import dev.hypha.core.TaskSearch;
 import dev.hypha.core.TaskStack;
 import dev.hypha.core.TimelineQuery;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.Identity;
 import java.time.Duration;
 import java.util.Collection;
@@ -133,6 +134,19 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<ApplicationVersion> applications() throws InterruptedException {
         return ask(OperationsCalls.application(), workers()).withoutOlder();
+    }
+
+    /// Returns which release of Hypha each worker runs. It needs the permission `read-state`.
+    ///
+    /// @return the answers; the first four releases are recognized by the features of their handshake
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<HyphaRelease> releases() throws InterruptedException {
+        Answers<HyphaRelease> answers = ask(OperationsCalls.release(), workers());
+        Map<NodeId, Long> features = new HashMap<>();
+        for (NodeId each : answers.older()) {
+            NodeBridge.of(runtime).featuresOf(each).ifPresent(bits -> features.put(each, bits));
+        }
+        return answers.completedBy(new Answers<>(features, Map.of()), HyphaRelease::offering);
     }
 
     /// Returns the tasks of all nodes. It needs the permission `read-state`.

@@ -16,6 +16,8 @@ import dev.hypha.transport.PeerInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// The [NodeBridge] of one node. It is in this package so that it can reach all parts of the node.
 final class LibraryBridge implements NodeBridge {
@@ -76,6 +78,14 @@ final class LibraryBridge implements NodeBridge {
     @Override
     public Map<NodeId, PeerInfo> peers() {
         return node.services().peers();
+    }
+
+    @Override
+    public OptionalLong featuresOf(NodeId worker) {
+        @Nullable CallerLink link = node.peers().linkTo(worker);
+        return link == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(link.connection().peer().features());
     }
 
     @Override

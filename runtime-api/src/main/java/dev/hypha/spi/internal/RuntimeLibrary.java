@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What the runtime itself declares in the way of a [Library]: the functions with which operators inspect and control
-/// a node, and one metric. A policy can be checked without a runtime, so these do not depend on any jar.
+/// a node, and two metrics. A policy can be checked without a runtime, so these do not depend on any jar.
 public final class RuntimeLibrary implements Library {
     private static final String OPERATIONS = "dev.hypha.cluster.";
     private static final List<DeclaredFunction> FUNCTIONS = operations();
@@ -24,6 +24,7 @@ public final class RuntimeLibrary implements Library {
                 "end-task-events",
                 "nodes",
                 "application",
+                "release",
                 "tasks",
                 "find",
                 "names",
@@ -78,10 +79,16 @@ public final class RuntimeLibrary implements Library {
 
     @Override
     public List<DeclaredMetric> metrics() {
-        return List.of(DeclaredMetric.gauge(
-                        "hypha.placement.avoided",
-                        "{function}",
-                        "Functions for which this caller avoids a node, because calls fail there that succeed elsewhere.")
-                .by("hypha.peer.name"));
+        return List.of(
+                DeclaredMetric.gauge(
+                                "hypha.placement.avoided",
+                                "{function}",
+                                "Functions for which this caller avoids a node, because calls fail there that succeed elsewhere.")
+                        .by("hypha.peer.name"),
+                DeclaredMetric.gauge(
+                                "hypha.node.release",
+                                "{release}",
+                                "The number of the release of Hypha that this node of a cluster runs, with its commit.")
+                        .by("hypha.commit"));
     }
 }

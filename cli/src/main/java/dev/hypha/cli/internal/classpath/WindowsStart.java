@@ -1,5 +1,7 @@
 package dev.hypha.cli.internal.classpath;
 
+import dev.hypha.cluster.HyphaRelease;
+import dev.hypha.spi.internal.JarVersions;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,14 @@ public final class WindowsStart {
         }
         List<String> words = withoutClassPath(List.of(arguments), System.getProperties());
         @Nullable String sample = words.isEmpty() ? null : SAMPLES.get(words.getFirst());
-        if (sample == null) {
+        if (words.equals(List.of("--version")) || words.equals(List.of("-V"))) {
+            System.out.println("hypha "
+                    + JarVersions.read(WindowsStart.class
+                                    .getClassLoader()
+                                    .getResource(JarVersions.resource("dev.hypha", "cli")))
+                            .orElse(""));
+            System.out.println("release " + HyphaRelease.current().text());
+        } else if (sample == null) {
             ClassPathCheck.run("dev.hypha.cli.Main", words.toArray(String[]::new));
         } else {
             words.set(0, sample);

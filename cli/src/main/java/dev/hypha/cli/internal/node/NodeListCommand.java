@@ -9,10 +9,13 @@ import dev.hypha.Taint;
 import dev.hypha.cli.internal.support.OperatorCommand;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
+import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ApplicationVersion;
+import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.cluster.Operator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,17 @@ final class NodeListCommand extends OperatorCommand {
     @Option(names = "--all", description = "Also list clients that have left. JSON always has them.")
     private boolean all;
 
+    /// What the workers that have answered run.
+    private record Code(Map<NodeId, HyphaRelease> releases, Map<NodeId, ApplicationVersion> applications) {
+        Optional<HyphaRelease> releaseOf(ClusterNode node) {
+            return Optional.ofNullable(releases.get(node.id()));
+        }
+
+        Optional<ApplicationVersion> applicationOf(ClusterNode node) {
+            return Optional.ofNullable(applications.get(node.id()));
+        }
+    }
+
     NodeListCommand(Surroundings surroundings) {
         super(surroundings);
     }
@@ -42,17 +56,19 @@ final class NodeListCommand extends OperatorCommand {
     protected int run(Operator operator) throws InterruptedException {
         return switch (operator.nodes()) {
             case Outcome.Success<List<ClusterNode>>(List<ClusterNode> nodes) -> {
-                Map<NodeId, ApplicationVersion> applications = applications(operator, nodes);
+                Operator impatient = askingHealthyWorkers(operator, nodes);
+                Answers<ApplicationVersion> applications = impatient.applications();
+                List<NodeId> answering = new ArrayList<>(impatient.workers());
+                answering.removeAll(applications.unanswered().keySet());
+                Code code = new Code(impatient.asking(answering).releases().answered(), applications.answered());
                 if (isJson()) {
                     Map<String, Object> json = new LinkedHashMap<>();
                     json.put(
                             "nodes",
-                            nodes.stream()
-                                    .map(node -> json(node, Optional.ofNullable(applications.get(node.id()))))
-                                    .toList());
+                            nodes.stream().map(node -> json(node, code)).toList());
                     print(json);
                 } else {
-                    table(nodes, applications);
+                    table(nodes, code);
                 }
                 yield OK;
             }
@@ -64,20 +80,19 @@ final class NodeListCommand extends OperatorCommand {
     }
 
     /// The list matters most when nodes are in trouble, so it does not wait long for them.
-    private static Map<NodeId, ApplicationVersion> applications(Operator operator, List<ClusterNode> nodes)
-            throws InterruptedException {
+    private static Operator askingHealthyWorkers(Operator operator, List<ClusterNode> nodes) {
         List<NodeId> workers = nodes.stream()
                 .filter(node -> node.facts().runsCalls()
                         && node.state().isPresent()
                         && node.state() != ClusterNode.State.SUSPECT)
                 .map(ClusterNode::id)
                 .toList();
-        return operator.asking(workers).waiting(PATIENCE).applications().answered();
+        return operator.asking(workers).waiting(PATIENCE);
     }
 
-    private void table(List<ClusterNode> nodes, Map<NodeId, ApplicationVersion> applications) {
-        Table table =
-                new Table("NODE", "STATE", "RUNS", "LOAD", "ENDPOINT", "STARTED", "LABELS", "TAINTS", "APPLICATION");
+    private void table(List<ClusterNode> nodes, Code code) {
+        Table table = new Table(
+                "NODE", "STATE", "RUNS", "LOAD", "ENDPOINT", "STARTED", "LABELS", "TAINTS", "APPLICATION", "RELEASE");
         List<ClusterNode> shown =
                 nodes.stream().filter(node -> all || !isFormerClient(node)).toList();
         for (ClusterNode node : shown) {
@@ -90,9 +105,8 @@ final class NodeListCommand extends OperatorCommand {
                     started(node),
                     labels(node.facts()),
                     taints(node.facts()),
-                    Optional.ofNullable(applications.get(node.id()))
-                            .map(ApplicationVersion::text)
-                            .orElse(""));
+                    code.applicationOf(node).map(ApplicationVersion::text).orElse(""),
+                    code.releaseOf(node).map(HyphaRelease::text).orElse(""));
         }
         table.print(out());
         if (shown.size() < nodes.size()) {
@@ -120,7 +134,8 @@ final class NodeListCommand extends OperatorCommand {
         return String.join(",", labels);
     }
 
-    private static Map<String, Object> json(ClusterNode node, Optional<ApplicationVersion> application) {
+    private static Map<String, Object> json(ClusterNode node, Code code) {
+        Optional<ApplicationVersion> application = code.applicationOf(node);
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("node", node.id().name());
         json.put("state", node.state().toString());
@@ -131,6 +146,8 @@ final class NodeListCommand extends OperatorCommand {
         json.put("labels", new TreeMap<>(node.facts().labels()));
         json.put("taints", node.facts().taints().stream().map(Object::toString).toList());
         json.put("version", node.facts().version());
+        json.put("release", code.releaseOf(node).map(HyphaRelease::number).orElse(null));
+        json.put("commit", code.releaseOf(node).flatMap(HyphaRelease::commit).orElse(null));
         json.put(
                 "applicationVersion",
                 application.flatMap(ApplicationVersion::version).orElse(null));

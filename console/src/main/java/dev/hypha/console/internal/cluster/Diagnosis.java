@@ -1,5 +1,6 @@
 package dev.hypha.console.internal.cluster;
 
+import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.console.spi.Finding.Severity;
 import dev.hypha.console.spi.KeyedFinding;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Decides what is slow, failing or unusual, from the reports of the workers alone. `docs/console.md` lists the rules.
 final class Diagnosis {
@@ -197,12 +199,29 @@ final class Diagnosis {
                 .distinct()
                 .sorted()
                 .toList();
-        if (versions.size() > 1) {
+        List<String> releases = releases(workers);
+        List<String> different = releases.size() > 1 ? releases : versions;
+        if (different.size() > 1) {
             cluster(
                     "versions-differ",
                     "Nodes have different versions",
-                    "They run " + String.join(" and ", versions) + ".");
+                    "They run " + String.join(" and ", different) + ".");
         }
+    }
+
+    /// One text for each release that is known to run. Builds of one release count as the same.
+    private static List<String> releases(List<WorkerState> workers) {
+        return workers.stream()
+                .flatMap(worker -> worker.details().release().stream())
+                .collect(Collectors.groupingBy(HyphaRelease::number, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(builds -> builds.stream()
+                        .map(HyphaRelease::text)
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(" or ", "release ", "")))
+                .toList();
     }
 
     /// Nodes with other functions may belong to another application, so only those with the same are compared.

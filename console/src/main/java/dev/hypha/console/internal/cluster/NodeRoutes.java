@@ -8,6 +8,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Taint;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.cluster.NodeChange;
 import dev.hypha.console.spi.ApiException;
 import dev.hypha.console.spi.ApiRequest;
@@ -40,7 +41,8 @@ final class NodeRoutes {
     record NodeList(List<NodeRow> nodes, List<NodeId> clients) {}
 
     /// @param silence why the node does not answer the console
-    /// @param version that of Hypha
+    /// @param version the Maven version of Hypha
+    /// @param release that of Hypha; empty until the node has answered, and when it is gone
     /// @param failures the functions that have failed there, those with most recent failures first
     /// @param avoidedBy the callers that send calls of a function elsewhere, because these fail only there
     record NodeRow(
@@ -49,6 +51,7 @@ final class NodeRoutes {
             boolean cordoned,
             Optional<String> silence,
             String version,
+            Optional<HyphaRelease> release,
             Instant started,
             List<String> endpoints,
             Map<String, String> labels,
@@ -134,6 +137,7 @@ final class NodeRoutes {
                 worker.isCordoned(),
                 worker.silence(),
                 member.facts().version(),
+                worker.details().release(),
                 Instant.ofEpochMilli(member.incarnation()),
                 member.endpoints(),
                 member.facts().labels(),

@@ -62,6 +62,10 @@ final class NodeWatch {
         Answers<NodeActivity> answers = operator.activity();
         long now = System.nanoTime();
         @Nullable NodeActivity answer = answers.answered().get(node);
+        if (answer != null && details.release().isEmpty()) {
+            details = details.with(
+                    Optional.ofNullable(operator.releases().answered().get(node)));
+        }
         if (answer != null && !isOlder) {
             askForDetails(answer); // first, so that no slow function is shown without what it waits for
         }
@@ -82,6 +86,7 @@ final class NodeWatch {
         }
         if (application.isPresent()) {
             details = new WorkerDetails(
+                    details.release(),
                     application,
                     mayHaveSlowParents(activity) ? operator.waits().answered().getOrDefault(node, Map.of()) : Map.of(),
                     operator.avoidances().answered().getOrDefault(node, List.of()),

@@ -1,6 +1,7 @@
 package dev.hypha.console.internal.cluster;
 
 import dev.hypha.cluster.ApplicationVersion;
+import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.ProcessorLoad;
@@ -8,16 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a worker has reported beside its activity. Workers of older versions report none of it.
+/// What a worker has reported beside its activity. Workers of older versions report only a part.
 ///
+/// @param release which release of Hypha it runs
 /// @param application which code it runs
 /// @param waits what its functions wait for, by name; asked only while one of them may be slow
 /// @param avoidances the callers that avoid it
 /// @param processors how its calls use its processors
 record WorkerDetails(
+        Optional<HyphaRelease> release,
         Optional<ApplicationVersion> application,
         Map<String, FunctionWaits> waits,
         List<Avoidance> avoidances,
         Optional<ProcessorLoad> processors) {
-    static final WorkerDetails NONE = new WorkerDetails(Optional.empty(), Map.of(), List.of(), Optional.empty());
+    static final WorkerDetails NONE =
+            new WorkerDetails(Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty());
+
+    WorkerDetails with(Optional<HyphaRelease> known) {
+        return new WorkerDetails(known, application, waits, avoidances, processors);
+    }
 }

@@ -5,6 +5,7 @@ import { processorPhrases } from "./attempts.js";
 const COLUMNS = ["Node", "State", "Slots", "Processors", "Heap", "Version", "Certificate ends", "Actions"];
 const ROWS_MAX = 30;
 const isGone = (node) => node.state === "dead" || node.state === "left";
+const releaseOf = ({ release, version }) => (release ? `release ${release.number}${release.commit ? ` (${release.commit})` : ""}` : version);
 const failedTasks = (node, name) => withQuery("#/tasks", { node, function: name, show: "failed" });
 
 export default function Nodes() {
@@ -44,7 +45,7 @@ function cells(node) {
       ${processors?.waitingWorkSeconds > 0 && html`<br /><small>about ${duration(processors.waitingWorkSeconds)} of work waits</small>`}`,
     usage && html`${bytes(usage.heapBytes)}<br /><small>of ${bytes(usage.heapMaxBytes)}</small>`,
     html`${application?.version ?? application?.code} <small>${application?.version && application.code}</small>
-      <div><small>Hypha ${node.version}<br />started ${duration(age)} ago</small></div>`,
+      <div><small>Hypha ${releaseOf(node)}<br />started ${duration(age)} ago</small></div>`,
     usage && (node.certificateExpiry ? date(node.certificateExpiry) : "none reported"),
     !isGone(node) && html`<${Actions} node=${node} />`,
   ];

@@ -8,6 +8,7 @@ import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.cluster.ApplicationVersion;
+import dev.hypha.cluster.HyphaRelease;
 import dev.hypha.console.spi.Finding;
 import dev.hypha.core.EndedTask;
 import dev.hypha.core.FunctionActivity;
@@ -93,6 +94,19 @@ class FindingsAcrossNodesTest {
                 titles(findings(new Worker("a").has(1, "5f"), new Worker("b").has(1, "c3"))));
     }
 
+    @Test
+    void releasesDifferOnlyByTheirNumbers() {
+        Worker one = new Worker("a").isOfRelease(10, "aaaaaaa");
+        Worker rebuilt = new Worker("b").isOfRelease(10, "bbbbbbb");
+
+        assertEquals(List.of(), findings(one, rebuilt, new Worker("not-asked-yet")));
+        assertEquals(
+                "They run release 9 (ccccccc) and release 10 (aaaaaaa) or 10 (bbbbbbb).",
+                findings(one, rebuilt, new Worker("c").isOfRelease(9, "ccccccc"))
+                        .getFirst()
+                        .reason());
+    }
+
     private static List<Finding> findings(Worker... workers) {
         return Diagnosis.of(Stream.of(workers).map(Worker::state).toList(), Instant.EPOCH);
     }
@@ -107,6 +121,7 @@ class FindingsAcrossNodesTest {
         private final Map<String, FunctionActivity> functions = new HashMap<>();
         private final Map<String, FunctionWaits> waits = new HashMap<>();
         private Optional<ApplicationVersion> application = Optional.empty();
+        private Optional<HyphaRelease> release = Optional.empty();
         private long fingerprint;
 
         Worker(String name) {
@@ -147,6 +162,11 @@ class FindingsAcrossNodesTest {
             return this;
         }
 
+        Worker isOfRelease(int number, String commit) {
+            release = Optional.of(new HyphaRelease(number, Optional.of(commit)));
+            return this;
+        }
+
         WorkerState state() {
             NodeFacts facts = new NodeFacts(Map.of(), List.of(), Map.of(), 0, fingerprint, "", true);
             NodeActivity activity = new NodeActivity(
@@ -159,7 +179,7 @@ class FindingsAcrossNodesTest {
                     new ClusterNode(id, 1, List.of(), facts, ClusterNode.State.ACTIVE),
                     Optional.of(activity),
                     Optional.empty(),
-                    new WorkerDetails(application, waits, List.of(), Optional.empty()));
+                    new WorkerDetails(release, application, waits, List.of(), Optional.empty()));
         }
     }
 }

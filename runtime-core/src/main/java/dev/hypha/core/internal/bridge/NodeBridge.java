@@ -13,6 +13,7 @@ import dev.hypha.transport.PeerInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// A library's access to one node. What a library needs of a node is added here: a method of the public
 /// `NodeServices` could never change again. Thread safe.
@@ -60,6 +61,9 @@ public interface NodeBridge {
 
     /// A snapshot of the connected nodes and clients that can exchange messages.
     Map<NodeId, PeerInfo> peers();
+
+    /// The feature bits that this node shares with a worker of any release; empty if that is not connected.
+    OptionalLong featuresOf(NodeId worker);
 
     /// The nodes as placement sees them: with the labels for their processors and memory, which programs do not
     /// see.
