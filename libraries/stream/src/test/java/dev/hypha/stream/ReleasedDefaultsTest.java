@@ -8,6 +8,7 @@ import dev.hypha.stream.connect.FileSink;
 import dev.hypha.stream.connect.FileSource;
 import dev.hypha.stream.connect.JsonLines;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,13 +43,26 @@ class ReleasedDefaultsTest {
 
     /// Writes the fixture into a folder.
     public static void main(String[] arguments) throws Exception {
-        Path folder = Path.of(arguments[0]);
+        storePaused(Path.of(arguments[0]), job -> job);
+    }
+
+    static void storePaused(Path folder, UnaryOperator<StreamJob> choice) throws Exception {
         write(folder, "first.jsonl", 1, 1);
         try (CheckpointStore store = FileCheckpointStore.open(folder.resolve("store"));
-                RunningStream job = job(folder, JsonLines.in(folder.resolve("in")), Input::neverLeftOut, store)
+                RunningStream job = choice.apply(
+                                job(folder, JsonLines.in(folder.resolve("in")), Input::neverLeftOut, store))
                         .start()) {
             Await.until(() -> job.progress().eventTime().isPresent());
             job.pause();
+        }
+    }
+
+    /// Writes the fixture of a job whose checkpoint names other defaults than those of its release.
+    static final class Chosen {
+        private Chosen() {}
+
+        public static void main(String[] arguments) throws Exception {
+            storePaused(Path.of(arguments[0]), job -> job.defaults(StreamDefaults.SECOND_RELEASE));
         }
     }
 
@@ -77,6 +91,18 @@ class ReleasedDefaultsTest {
     void aJobKeepsItsDefaultsBeyondItsNextCheckpoint(String release) throws Exception {
         assertEquals(
                 release.equals("cf31f80") ? OF_SECOND_RELEASE : CURRENT, finish(release, job -> job, files -> files));
+    }
+
+    static List<Path> chosen() throws IOException {
+        return Fixtures.named("stream-chosen-defaults.zip");
+    }
+
+    @ParameterizedTest
+    @MethodSource("chosen")
+    void aJobKeepsTheDefaultsThatItsUserChose(Path fixture) throws Exception {
+        Fixtures.unpack(fixture, folder);
+
+        assertEquals(OF_SECOND_RELEASE, finish(job -> job, files -> files));
     }
 
     @Test
@@ -113,6 +139,10 @@ class ReleasedDefaultsTest {
     private String finish(String release, UnaryOperator<StreamJob> choice, UnaryOperator<FileSource<View>> options)
             throws Exception {
         Releases.unpack(release, "stream-defaults.zip", folder);
+        return finish(choice, options);
+    }
+
+    private String finish(UnaryOperator<StreamJob> choice, UnaryOperator<FileSource<View>> options) throws Exception {
         FileSource<View> files = options.apply(JsonLines.in(folder.resolve("in")));
         try (CheckpointStore store = FileCheckpointStore.open(folder.resolve("store"))) {
             write(folder, "a.jsonl", 10, 1);
