@@ -113,6 +113,7 @@
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} ${test.jit.more}</argLine>
     <!-- CONTRIBUTING.md explains the tags. -DexcludedGroups=none runs all tests. -->
     <excludedGroups>process,large,long</excludedGroups>
+    <test.low-thresholds.skip>true</test.low-thresholds.skip>
     <spotless.check.skip>true</spotless.check.skip>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- ./hypha trial keeps its reports where a build does not overwrite them. -->
@@ -665,7 +666,46 @@
       </activation>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <test.low-thresholds.skip>false</test.low-thresholds.skip>
       </properties>
+    </profile>
+
+    <!-- With -Pprocesses, the tests that a module lists in this file run again on the paths of large inputs: see
+         Thresholds. -->
+    <profile>
+      <id>low-thresholds</id>
+      <activation>
+        <file>
+          <exists>src/test/low-thresholds.txt</exists>
+        </file>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>low-thresholds</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <skip>${test.low-thresholds.skip}</skip>
+                  <includesFile>src/test/low-thresholds.txt</includesFile>
+                  <reportNameSuffix>low-thresholds</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <hypha.test.low-thresholds>true</hypha.test.low-thresholds>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <profile>

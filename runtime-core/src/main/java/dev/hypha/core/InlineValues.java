@@ -4,6 +4,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.Thresholds;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// gets its node declared dead.
 final class InlineValues {
     /// Larger frames are decoded on a separate thread, so that they do not delay others.
-    static final int BYTES_MAX = 16 * 1024;
+    static final int BYTES_MAX = Thresholds.of(16 * 1024, 0);
 
     private static final ClassValue<Signature> SIGNATURES = new ClassValue<>() {
         @Override

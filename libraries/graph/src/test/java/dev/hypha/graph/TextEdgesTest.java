@@ -45,9 +45,30 @@ class TextEdgesTest {
         all.put("type", "edges");
         all.put("path", file(bytes).toString());
         List<String> edges = new ArrayList<>();
-        Sources.of(all, schema)
-                .scanEdges((from, to, weight) -> edges.add(from + "-" + to + (schema.weighted() ? " " + weight : "")));
+        GraphSource source = Sources.of(all, schema);
+        assertSharedReadingIsTheSame(source);
+        source.scanEdges((from, to, weight) -> edges.add(from + "-" + to + (schema.weighted() ? " " + weight : "")));
         return edges;
+    }
+
+    /// The workers of a job divide a file between them, while each of a session reads all of it.
+    private static void assertSharedReadingIsTheSame(GraphSource source) {
+        PageRank program = new PageRank(0.85, 1);
+        assertEquals(
+                ranksOrRefusal(GraphSession.of(source, 2, Partitioner.hash())
+                        .job(program)
+                        .partitions(2)),
+                ranksOrRefusal(GraphJob.of(source, program).workers(2).partitions(2)));
+    }
+
+    private static Object ranksOrRefusal(GraphJob job) {
+        try {
+            return GraphalyticsTest.run(job);
+        } catch (GraphException e) {
+            return e.getMessage();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private List<String> read(String text, Schema schema, Map<String, String> options) throws IOException {

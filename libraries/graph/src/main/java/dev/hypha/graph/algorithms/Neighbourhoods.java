@@ -1,5 +1,6 @@
 package dev.hypha.graph.algorithms;
 
+import dev.hypha.spi.internal.Thresholds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.List;
 /// Messages that name a vertex's neighbours: the vertex's own id, then theirs in ascending order.
 final class Neighbourhoods {
     /// From this ratio of the lists' lengths on, a binary search is faster than a linear scan.
-    private static final long MUCH_LONGER = 16;
+    private static final long MUCH_LONGER = Thresholds.of(16, 1);
 
     private static final int MARKED_IDS_MAX = 1 << 25;
 

@@ -31,6 +31,10 @@ final class Readers<T> implements Emitter<T>, Closeable {
 
     private List<byte[]> stored = List.of();
     private int storedEvents;
+
+    /// Whether a partition of the last round had more. A deleted file and its successor have one name in [#supplies].
+    private boolean hasMore;
+
     private final Source<T> source;
     private final Class<T> type;
     private final List<Source.Reader<T>> readers = new ArrayList<>();
@@ -72,11 +76,13 @@ final class Readers<T> implements Emitter<T>, Closeable {
 
     Readers<T> round() throws IOException {
         supplies.clear();
+        hasMore = false;
         for (Source.Reader<T> reader : readers) {
             Set<String> ids = new HashSet<>();
             for (Source.Partition<T> partition : reader.partitions()) {
                 assertTrue(ids.add(partition.id()), partition::name);
                 Source.Supply supply = partition.read(this);
+                hasMore |= supply == Source.Supply.MORE || supply == Source.Supply.UNAVAILABLE;
                 supplies.merge(partition.name(), supply, (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
         }
@@ -85,11 +91,7 @@ final class Readers<T> implements Emitter<T>, Closeable {
 
     /// Reads until nothing is waiting.
     Readers<T> drain() throws IOException {
-        for (int rounds = 0;
-                rounds < 2
-                        || supplies.containsValue(Source.Supply.MORE)
-                        || supplies.containsValue(Source.Supply.UNAVAILABLE);
-                rounds++) {
+        for (int rounds = 0; rounds < 2 || hasMore; rounds++) {
             assertTrue(rounds < 2000, supplies::toString);
             now += 20;
             round();

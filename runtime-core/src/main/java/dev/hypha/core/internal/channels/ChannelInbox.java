@@ -3,6 +3,7 @@ package dev.hypha.core.internal.channels;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.transport.IncomingFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelInbox {
     /// Larger frames are kept without a copy. A kept frame may occupy the whole buffer in which it arrived, so
     /// this also limits by how much the memory of a slow channel exceeds its window.
-    private static final int KEEP_MIN = 32 * 1024;
+    private static final int KEEP_MIN = Thresholds.of(32 * 1024, 1);
 
     private static final int CHUNK_BYTES_MIN = 2 * 1024;
     private static final int CHUNK_BYTES_MAX = 64 * 1024;

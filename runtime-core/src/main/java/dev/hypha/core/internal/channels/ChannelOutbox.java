@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.channels;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
 import dev.hypha.transport.FrameType;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// a busy one, and do not need an object each. A large write has its own segment of pooled memory, which is not
 /// copied again.
 final class ChannelOutbox {
-    private static final int SMALL_BYTES = 8 * 1024;
+    private static final int SMALL_BYTES = Thresholds.of(8 * 1024, 1);
     private static final int SPARES_MAX = 8;
 
     private final Connection connection;

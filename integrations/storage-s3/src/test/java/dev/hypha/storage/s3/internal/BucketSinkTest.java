@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.ObjectStore;
+import dev.hypha.spi.internal.ObjectWriter;
 import dev.hypha.storage.s3.internal.Proxy.Fault;
 import dev.hypha.stream.DataType;
 import dev.hypha.stream.TransactionalSinkContract;
@@ -17,7 +18,9 @@ import dev.hypha.stream.spi.EventJson;
 import dev.hypha.stream.spi.TransactionalSink;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -137,6 +140,23 @@ class BucketSinkTest extends TransactionalSinkContract {
         publishFirst(large);
         assertTrue(large.equals(visible()));
         assertEquals(2, proxy.count("PUT .*partNumber.*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anObjectIsTheSameInOneRequestAndInParts(int beyondOnePart) throws IOException {
+        byte[] bytes = new byte[(8 << 20) + beyondOnePart];
+        new Random(1).nextBytes(bytes);
+        try (ObjectWriter out = new ObjectWriter(Server.store(), top.resolve("a"))) {
+            out.write(bytes);
+            assertEquals(beyondOnePart > 0, out.isLarge());
+            out.publish();
+        }
+
+        assertEquals(
+                ByteBuffer.wrap(bytes),
+                Server.store().load(top.resolve("a")).orElseThrow().bytes());
+        assertEquals(List.of(), Server.uploads(top));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hypha.graph.internal.edges;
 import dev.hypha.graph.Direction;
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.Partitioner;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -12,7 +13,7 @@ import java.io.UncheckedIOException;
 /// With direction BOTH, the lowest bit of an entry distinguishes an edge from its opposite: it is 1 for an edge that
 /// leaves the receiving vertex.
 abstract class EdgeRouter {
-    private static final int BATCH = 1024;
+    private static final int BATCH = Thresholds.of(1024, 4);
 
     private final GraphSource source;
     private final boolean directed;

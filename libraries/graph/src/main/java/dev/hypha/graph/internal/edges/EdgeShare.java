@@ -2,6 +2,7 @@ package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.GraphSource;
 import dev.hypha.graph.internal.Descriptions;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// counted. Not thread safe.
 final class EdgeShare implements GraphSource, Closeable {
     /// A multiple of the two and the three numbers of an edge.
-    private static final int BLOCK_NUMBERS = 6 << 12;
+    private static final int BLOCK_NUMBERS = Thresholds.of(6 << 12, 12);
 
     private final GraphSource whole;
     private final ByteBuffer block =

@@ -3,6 +3,7 @@ package dev.hypha.graph.internal.edges;
 import static dev.hypha.graph.internal.EngineAccess.access;
 
 import dev.hypha.graph.internal.Links;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Sends numbers between workers in rounds of bounded size. All workers take part in each round until all have
 /// finished. Used by one thread.
 final class NumberMail {
-    private static final int ROUND_NUMBERS = 1 << 18;
+    private static final int ROUND_NUMBERS = Thresholds.of(1 << 18, 96);
 
     /// Takes the numbers of one worker in one round.
     interface Receiver {

@@ -1,5 +1,6 @@
 package dev.hypha.graph.internal.edges;
 
+import dev.hypha.spi.internal.Thresholds;
 import java.util.Arrays;
 
 /// Orders in which rows can be read faster when all of them are read.
@@ -11,7 +12,7 @@ import java.util.Arrays;
 /// degree-based grouping).
 public final class RowOrder {
     /// The maximum number of rows that are reordered together.
-    public static final int WINDOW = 1 << 14;
+    public static final int WINDOW = Thresholds.of(1 << 14, 4);
 
     private RowOrder() {}
 

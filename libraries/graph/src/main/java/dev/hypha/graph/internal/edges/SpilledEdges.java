@@ -2,6 +2,7 @@ package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.spi.RowStore;
 import dev.hypha.graph.spi.RowTable;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.PriorityQueue;
 /// At any time a piece of [#PIECE] edges is in memory, and during the merge a buffer for each piece.
 final class SpilledEdges implements Edges {
     /// The number of edges that are sorted at once: 32 MB with weights, and twice that during the sort.
-    static final int PIECE = 1 << 21;
+    static final int PIECE = Thresholds.of(1 << 21, 8);
 
     private static final int TAIL = 32;
 

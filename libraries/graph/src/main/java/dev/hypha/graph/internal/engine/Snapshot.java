@@ -6,6 +6,7 @@ import dev.hypha.checkpoint.CheckpointCatalog;
 import dev.hypha.graph.ColumnWriter;
 import dev.hypha.graph.internal.edges.SourceFingerprint;
 import dev.hypha.graph.internal.shards.Shard;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -20,8 +21,8 @@ import java.util.TreeMap;
 /// so that disks can read from it, and reused for the next copy. Not thread safe: the thread that stores it has
 /// exclusive use until it is stored; afterwards any thread may close it.
 final class Snapshot implements AutoCloseable {
-    private static final int CHUNK_BYTES = CheckpointCatalog.CHUNK_BYTES;
-    private static final int FIRST_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = Thresholds.of(CheckpointCatalog.CHUNK_BYTES, 64);
+    private static final int FIRST_BYTES = Thresholds.of(1 << 16, 16);
 
     private final Arena arena = Arena.ofShared();
     private final SortedMap<Integer, List<ByteBuffer>> contents = new TreeMap<>();

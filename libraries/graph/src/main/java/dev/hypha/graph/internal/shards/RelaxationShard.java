@@ -9,6 +9,7 @@ import dev.hypha.graph.internal.edges.Interruption;
 import dev.hypha.graph.internal.edges.Rows;
 import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.spi.RowBlock;
+import dev.hypha.spi.internal.Thresholds;
 import java.io.IOException;
 
 /// The common part of relaxations, whatever their values: it records which vertices were lowered, and sends their
@@ -18,7 +19,7 @@ import java.io.IOException;
 /// vertices that the other worker mirrors if that is shorter. After a checkpoint is restored, all are sent once.
 abstract class RelaxationShard extends Shard {
     private static final int DENSE = -1;
-    private static final int BLOCK = 4096;
+    private static final int BLOCK = Thresholds.of(4096, 2);
     private static final int SPARSE_BYTES = Integer.BYTES + Long.BYTES;
 
     final Rows pushed;

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.spi.internal.Thresholds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,14 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Used by the worker's thread.
 final class ReadAhead<T> {
     /// A smaller backlog is not worth other threads.
-    private static final int BACKLOG_MIN = 4 << 20;
+    private static final int BACKLOG_MIN = Thresholds.of(4 << 20, 0);
 
-    private static final int PART_BYTES = 3 << 16;
+    private static final int PART_BYTES = Thresholds.of(3 << 16, 24);
 
     /// How far the last row of a part may reach into the next one.
-    private static final int OVERLAP_BYTES = 1 << 13;
+    private static final int OVERLAP_BYTES = Thresholds.of(1 << 13, 48);
 
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+    private static final int BUSY_MAX = Thresholds.of(PROCESSORS, Integer.MAX_VALUE);
     private static final int PARTS_OF_FILE_MAX = Math.min(2 + 2 * PROCESSORS, 16);
     private static final int PARTS_MAX = 4 * PARTS_OF_FILE_MAX;
 
@@ -72,7 +74,7 @@ final class ReadAhead<T> {
         }
         Deque<Part<T>> own = parts.computeIfAbsent(cursor, _ -> new ArrayDeque<>());
         own.removeIf(part -> part.offset + PART_BYTES <= offset || part.until >= limit);
-        if (BUSY.get() < PROCESSORS && cursor.head.lines().isUtf8()) {
+        if (BUSY.get() < BUSY_MAX && cursor.head.lines().isUtf8()) {
             askForMore(cursor, own, limit);
         }
         if (own.isEmpty()) {

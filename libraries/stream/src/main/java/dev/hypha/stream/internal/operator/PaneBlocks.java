@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// size. So the heap only needs room for one partition of one window.
 final class PaneBlocks {
     private static final char SECTION = 'b';
-    private static final int BLOCK_BYTES = 1 << 20;
+    private static final int BLOCK_BYTES = Thresholds.of(1 << 20, 16);
 
     /// What a block is counted as beyond its length, so that many tiny blocks are merged too.
     private static final int OVERHEAD_BYTES = 64;

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.internal.data.Batch;
 import dev.hypha.stream.internal.data.ByteWriter;
@@ -13,8 +14,8 @@ import java.util.stream.IntStream;
 /// Aggregates the events of a worker by pane and key before they are sent. So a frequent key costs its owner no more
 /// than a rare one. If keys hardly repeat, the search for them is left out for a while.
 final class Partials {
-    private static final int WEIGHT_MAX = 1 << 18;
-    private static final int OBJECT_KEYS_MAX = 1 << 16;
+    private static final int WEIGHT_MAX = Thresholds.of(1 << 18, 8);
+    private static final int OBJECT_KEYS_MAX = Thresholds.of(1 << 16, 4);
     private static final int UNSEARCHED_FLUSHES = 15;
 
     private record Pane(long start, long end, Keys.Index index) {}

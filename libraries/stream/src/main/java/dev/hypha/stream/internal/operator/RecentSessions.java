@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.data.KeyBytes;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// takes five operations of the store; so a session stays here, until it meets a stored one, or has not changed
 /// between two checkpoints.
 final class RecentSessions {
-    private static final int SESSIONS_MAX = 1 << 16;
+    private static final int SESSIONS_MAX = Thresholds.of(1 << 16, 8);
     private static final int BYTES_MAX = 4 << 20;
 
     /// Bounds the search among the sessions of one key.

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.Window;
 import dev.hypha.stream.internal.data.Batch;
@@ -32,7 +33,7 @@ final class SessionOperator extends KeyedOperator implements RecentSessions.Stor
     private record Span(long start, long end) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionOperator.class);
-    private static final int LATEST_MAX = 1 << 16;
+    private static final int LATEST_MAX = Thresholds.of(1 << 16, 2);
 
     private final Aggregation aggregation;
     private final long gap;

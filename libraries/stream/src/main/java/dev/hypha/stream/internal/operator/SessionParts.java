@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.operator;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.Columns;
 import dev.hypha.stream.StreamDefaults;
 import dev.hypha.stream.Window;
@@ -14,7 +15,7 @@ import java.util.List;
 /// Aggregates the events of a round into parts of sessions before they are sent, as [Partials] does for other windows.
 /// Parts may overlap each other, because the owner of their key merges them anyway.
 final class SessionParts {
-    private static final int WEIGHT_MAX = 1 << 17;
+    private static final int WEIGHT_MAX = Thresholds.of(1 << 17, 4);
     private static final int NONE = -1;
 
     /// How many parts of its key an event is compared with.

@@ -1,6 +1,7 @@
 package dev.hypha.stream.internal.state;
 
 import dev.hypha.checkpoint.CheckpointCatalog;
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.internal.state.Checkpoint.Chunk;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -10,7 +11,7 @@ import java.util.List;
 /// Packs blocks of bytes into the chunks of a checkpoint. A block is never divided, so each chunk can be read alone.
 public final class ChunkWriter {
     /// The size at which writers should end a block.
-    public static final int BLOCK_BYTES = 1 << 17;
+    public static final int BLOCK_BYTES = Thresholds.of(1 << 17, 64);
 
     private final Archive archive;
     private final long number;

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.state;
 
+import dev.hypha.spi.internal.Thresholds;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
 import dev.hypha.stream.internal.state.Checkpoint.Chunk;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /// changes have outgrown the last one. The format does not depend on the store, or on the number of workers.
 public final class LoggedState implements StateStore {
     private static final long LOG_BYTES_MAX = 32 << 20;
-    private static final int LOGS_MAX = 200;
+    private static final int LOGS_MAX = Thresholds.of(200, 3);
 
     private final StateStore store;
     private final ByteWriter block = new ByteWriter();
