@@ -56,6 +56,7 @@ class ServicesJsonTest {
     private static final String TOKEN = "a-token-for-the-tests-of-the-console";
     private static final Set<String> NAMES = Set.of("id", "name", "state", "kind", "delivery", "phase", "verdict");
     private static final String DURABLE_CALL = "order-17";
+    private static final Set<String> OF_DURABLE_CALL = Set.of("/durable/call", "/durable/timeline");
 
     /// The commands that not every release with a console has, by the artifact that brought them.
     private static final Map<String, List<String>> LATER_COMMANDS = Map.of(
@@ -214,7 +215,7 @@ class ServicesJsonTest {
                 for (String path : released.readers()) {
                     String filled = path.replace("{id}", ids.getOrDefault(path.split("/", -1)[1], "{id}"));
                     if (found.isEmpty() && !filled.contains("{")) {
-                        String query = path.equals("/durable/call") ? "?id=" + DURABLE_CALL : "";
+                        String query = OF_DURABLE_CALL.contains(path) ? "?id=" + DURABLE_CALL : "";
                         found.addAll(released.violations(path, get(http, api + filled + query)));
                     }
                 }
