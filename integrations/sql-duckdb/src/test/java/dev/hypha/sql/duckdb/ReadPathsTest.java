@@ -113,10 +113,11 @@ class ReadPathsTest {
 
     @Test
     void aCorrelatedSubqueryNeedsOnlyItsColumns() throws Exception {
-        String query = "select id from t where not exists (select * from t c where c.id = t.customer)";
+        // DuckDB keeps the unused columns below count(*), but not below a named column.
+        String query = "select count(*) from t where not exists (select * from t c where c.id = t.customer)";
         FileTable orders = table("a.csv", ORDERS);
-        assertEquals("2", rows(on(orders), query));
-        assertEquals("2", rows(on(orders.withColumns("note date")), query), "no note is a date");
+        assertEquals("1", rows(on(orders), query));
+        assertEquals("1", rows(on(orders.withColumns("note date")), query), "no note is a date");
     }
 
     /// The cross product would exceed the limit of temporary files.
@@ -129,7 +130,8 @@ class ReadPathsTest {
         Sql sql = engine.local().with(table("a.csv", text.toString()).withColumns("id uuid, n integer"));
         assertEquals("1", rows(sql, """
                 select count(*) from t a, t b, t c
-                where a.id = b.id and b.id = c.id and not exists (from t where n = a.n + 1)"""));
+                where a.id = b.id and b.id = c.id and exists (select 1 from t x where x.id = a.id and x.n >= b.n)
+                and not exists (select 1 from t y where y.n = c.n + 1)"""));
     }
 
     @Test
