@@ -64,6 +64,7 @@ class ConfigurationTest {
                         name);
                 assertEquals(type.getMethod("isShared").invoke(then), same.isShared(), name);
             }
+            assertEquals(state.has("storage-s3"), seen.remove("s3"));
             assertEquals(Set.of("file", "jdbc", "memory", "redis", "rocksdb"), seen);
         }
     }
