@@ -86,13 +86,17 @@ class ApplicationsTest {
     @Test
     @Tag("trial")
     void besideALibraryWithAnotherNetty() throws Exception {
-        besideALibrary("lettuce");
+        callBeside("lettuce");
     }
 
     @ParameterizedTest
     @Tag("long")
     @ValueSource(strings = {"aws", "grpc", "lettuce-7", "old"})
     void besideALibrary(String profile) throws Exception {
+        callBeside(profile);
+    }
+
+    private void callBeside(String profile) throws Exception {
         build("plain", "-P" + profile);
 
         assertHas(

@@ -170,7 +170,7 @@ class BuildGatesTest {
         @Test
         @Provokes("on purpose")
         void anotherThanDeclared() {
-            guarded();
+            new ErrorGuard("the work").failed(new IllegalStateException("by accident"));
         }
     }
 
