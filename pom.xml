@@ -21,6 +21,7 @@
   <!-- The last folder = artifactId, in the order of dependency. -->
   <modules>
     <module>tools/build-compiler</module>
+    <module>testing/testkit-support</module>
     <module>tools/build-junit</module>
     <module>tools/build-extension</module>
     <module>dependencies/netty-shaded</module>
@@ -31,7 +32,6 @@
     <module>dependencies/jackson-default-2</module>
     <module>dependencies/jackson-default</module>
     <module>annotations</module>
-    <module>testing/testkit-support</module>
     <module>runtime-api</module>
     <module>processor</module>
     <module>components/codec</module>

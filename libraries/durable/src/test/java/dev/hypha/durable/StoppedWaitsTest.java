@@ -254,7 +254,7 @@ class StoppedWaitsTest extends WithWorkers {
         for (int i = 0; i < 20; i++) {
             String id = "p" + i;
             List<WaitKind> kinds = random.ints(1L + random.nextInt(rounds), 0, WaitKind.values().length)
-                    .mapToObj(at -> WaitKind.values()[at])
+                    .mapToObj(List.of(WaitKind.values())::get)
                     .toList();
             waits.put(id, kinds);
             expected.put(id, new ArrayList<>());

@@ -72,6 +72,8 @@ public final class Journal {
         }
     }
 
+    /// Remembers an answer until it is stored.
+    ///
     /// @param mayChange false if asking again gives the same answer
     public synchronized void keep(String question, Answer answer, boolean mayChange) {
         pending.add(Answers.Entry.answer(run.runId(), question, answer));
