@@ -150,11 +150,11 @@
   today: 'source,target,value,time,note,types\n1,2,100.0,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,-1000.0,2026-03-14T12:01:00Z,b,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
 - cases: [Queries.tables/signed-*]
   releases: [bdb0278]
-  corrected: Beside a minus, a plus belongs to a number, unless an option says otherwise.
+  upgrading: SQL read a column with `+1000` and `-1000` as text
   warns: the option plus=text keeps it as written
 - cases: [Queries.tables/header-as-row.csv]
   releases: [bdb0278]
-  corrected: A repeated header is no row, unless an option says otherwise.
+  upgrading: SQL read a row that equals the header
   warns: the option repeated-header=read keeps such rows
 - cases: [Queries.tables/tab-in-text.csv]
   releases: [bdb0278]

@@ -4,8 +4,7 @@ package dev.hypha.spi.internal;
 ///
 /// The inputs of tests are small. So the build runs some tests again with the system property
 /// `hypha.test.low-thresholds`, which sends these inputs along the paths of large ones. Nodes with and without it do
-/// not
-/// work together.
+/// not work together.
 public final class Thresholds {
     private static final boolean ARE_LOW = Boolean.getBoolean("hypha.test.low-thresholds");
 
