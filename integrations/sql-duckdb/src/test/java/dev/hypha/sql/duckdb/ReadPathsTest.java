@@ -146,6 +146,13 @@ class ReadPathsTest {
             strings = {
                 "select t from t",
                 "select main.t from t",
+                "select memory.main.t from t",
+                "select main.t.note from t",
+                "select U.note from t u",
+                "select u.note from t U",
+                "select j.note from (t cross join range(1)) j",
+                "with w as (from t) select w.note from w",
+                "select x.note from t x, t y",
                 "select t.to_json() from t",
                 "select (select t) from t",
                 "select #3 from t",
@@ -184,5 +191,35 @@ class ReadPathsTest {
         }
         Sql sql = engine.local().with(FileTable.of("t", folder));
         assertEquals(rows(sql, "from t"), EachPath.forcing(ReadPath.DIRECT, () -> rows(sql, "from t")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select count(*) from t where not exists (select 1 from (values (1)) other(note) where other.note = t.id)",
+                "select count(*) from t where not exists (select 1 from (values (1)) other(t) where other.t = t.id)"
+            })
+    void aColumnOfAnotherTableUsesNoneOfThisOne(String query) throws Exception {
+        assertEquals("2", rows(on(table("a.csv", ORDERS).withColumns("note date")), query));
+    }
+
+    @Test
+    void anExponentThatDuckDbRefusesIsNamedWithItsLine() throws Exception {
+        FileTable table = table("a.csv", "id,n\n1,1e1\n2,0.001e5\n").withColumns("n decimal(5,2)");
+
+        assertFails(Kind.FILE, on(table), "select sum(n) from t", "line 3 of");
+    }
+
+    @Test
+    void notesAboutSignsAndHeadersHideNoOthers() throws Exception {
+        for (int each = 0; each < 6; each++) {
+            Files.writeString(folder.resolve(each + ".csv"), "name,n\na,+5\nname,n\nb,-2\n");
+        }
+        Files.writeString(folder.resolve("last.csv"), "name,n\na,5\nb,1\nc,1,2,3\nd,1\nTotal,7\n");
+
+        String answer =
+                EachPath.answer(on(FileTable.of("t", folder).withOptions("broken=skip")), "select sum(n) from t");
+
+        assertHas(answer, "plus=text", "repeated-header=read", "1 line of", "line 6 of");
     }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class NumberRange {
     private static final Pattern DECIMAL = Pattern.compile("DECIMAL\\((\\d{1,2}),(\\d{1,2})\\)");
 
-    /// Numbers with a larger exponent are left to DuckDB, because rounding them here could take minutes.
+    /// Numbers with more decimals are left to DuckDB.
     private static final int SCALE_MAX = 38;
 
     /// With the scale of the type.
@@ -82,8 +82,8 @@ final class NumberRange {
         boolean isFraction = false;
         for (int at = 0; at < number.length(); at++) {
             char each = number.charAt(at);
-            if (each > '9') { // DuckDB needs room for the digits before an exponent too
-                return whole < safe && fitsExactly(number, sign);
+            if (each > '9') { // DuckDB refuses some exponents that fit, as in 0.001e5, so it must judge them itself
+                return false;
             }
             isFraction |= each == sign;
             whole = isFraction || each < '0' ? whole : 10 * whole + (each - '0');
@@ -100,7 +100,7 @@ final class NumberRange {
                                     .setScale(largest.scale(), RoundingMode.HALF_UP)
                                     .compareTo(largest)
                             <= 0;
-        } catch (NumberFormatException e) { // NaN, Infinity, or a number with the other sign
+        } catch (NumberFormatException e) { // a number with the other sign
             return false;
         }
     }

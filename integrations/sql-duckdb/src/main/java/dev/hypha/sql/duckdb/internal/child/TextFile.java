@@ -41,6 +41,7 @@ final class TextFile {
     final List<Field> fields = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
+    private final List<String> choices = new ArrayList<>();
     private final LongSummaryStatistics repeatedHeaders = new LongSummaryStatistics();
     private long skippedLines;
     private String firstSkipped = "";
@@ -138,7 +139,7 @@ final class TextFile {
         }
         long repeated = repeatedHeaders.getCount();
         if (repeated > 0 && ambiguities.headerIsRow().isEmpty()) {
-            losses.add("line " + repeatedHeaders.getMin() + " of " + path + " equals the header, and is left out"
+            choices.add("line " + repeatedHeaders.getMin() + " of " + path + " equals the header, and is left out"
                     + (repeated > 1 ? ", like " + (repeated - 1) + " more" : "")
                     + "; the option repeated-header=read keeps such rows, and repeated-header=skip hides this note");
         }
@@ -152,7 +153,7 @@ final class TextFile {
             columns.add(each.guess.describe(this, each, each.guess.sign.decide(decimal, isWhole, ofOthers, separator)));
             notePlus(each, columns.getLast());
         }
-        return new FileContent(columns, losses, notes, rowBytes, width, csvOptions);
+        return new FileContent(columns, losses, notes, rowBytes, width, csvOptions, choices);
     }
 
     /// `+1000` beside `-1000` may also be the offset of a time zone.
@@ -163,7 +164,7 @@ final class TextFile {
             field.guess
                     .firstPlus()
                     .ifPresent(
-                            value -> notes.add(
+                            value -> choices.add(
                                     "the column " + field.name + " of " + path + " has " + value
                                             + ", which is read as a number; the option plus=text keeps it as written, and plus=number hides this note"));
         }

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,6 +163,12 @@ public final class OpenTable {
                                 + (isLeftOut(each, table) ? "left out" : "read") + "; a pattern chooses the files"));
         addSome(notes, contents.stream().flatMap(each -> each.losses().stream()));
         addSome(notes, contents.stream().flatMap(each -> each.notes().stream()));
+        contents.stream()
+                .flatMap(each -> each.choices().stream())
+                .collect(Collectors.groupingBy(
+                        note -> note.substring(note.lastIndexOf(';')), TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(withOneOption -> addSome(notes, withOneOption.stream()));
         addSome(notes, textColumns.values().stream().flatMap(each -> each.doubt().stream()));
         addSome(notes, textColumns.values().stream().flatMap(each -> each.whyText(table).stream()));
         Set<String> present = columns().stream().map(TableColumn::key).collect(Collectors.toSet());

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /// Finds the columns of a table that a query may use. It must miss none: the others are not read, and are absent or
 /// NULL.
 final class UsedColumns {
+    /// The schema and the catalogues that may stand before the name of a table.
+    private static final Set<String> SCHEMAS = Set.of("main", "memory", "temp");
+
     private UsedColumns() {}
 
     static List<Column> of(JsonNode tree, List<ParsedQuery.Reference> references, List<Column> columns) {
@@ -26,8 +29,13 @@ final class UsedColumns {
     static Optional<Set<String>> names(JsonNode tree, List<ParsedQuery.Reference> references) {
         Set<String> names = new HashSet<>();
         Trees.all(tree).forEach(node -> {
-            Stream.of("column_names", "using_columns")
-                    .flatMap(field -> Iterables.stream(node.path(field)))
+            JsonNode parts = node.path("column_names");
+            // In `a.b`, where `a` is not this table, `b` is of another one, or a field of the column `a`.
+            boolean isOfOther = parts.size() == 2
+                    && references.stream().noneMatch(each -> each.alias().equals(Trees.key(parts.get(0))));
+            Stream.concat(
+                            Iterables.stream(parts).limit(isOfOther ? 1 : parts.size()),
+                            Iterables.stream(node.path("using_columns")))
                     .forEach(name -> names.add(Trees.key(name)));
             JsonNode path = node.path("qualified_name").path("path"); // name.upper() looks like a function of a schema
             Iterables.stream(path).limit(Math.max(0, path.size() - 1)).forEach(name -> names.add(Trees.key(name)));
@@ -54,8 +62,12 @@ final class UsedColumns {
     private static boolean mayBeRow(JsonNode node, String table) {
         JsonNode names = node.path("column_names");
         JsonNode function = node.path("qualified_name").path("path");
-        return Trees.key(names.path(names.size() - 1)).equals(table)
-                || Trees.key(function.path(function.size() - 2)).equals(table);
+        return namesTable(names, names.size() - 1, table) || namesTable(function, function.size() - 2, table);
+    }
+
+    /// `orders.customer` is a column, even if there is a table `customer`.
+    private static boolean namesTable(JsonNode parts, int at, String table) {
+        return Trees.key(parts.path(at)).equals(table) && (at == 0 || SCHEMAS.contains(Trees.key(parts.path(at - 1))));
     }
 
     /// Whether it is the query of `exists (select * from ... where ...)`.

@@ -78,6 +78,10 @@ public final class Session implements AutoCloseable {
         return working;
     }
 
+    public long diskBytes() {
+        return settings.diskBytes();
+    }
+
     public Deadline deadline() {
         return deadline;
     }
