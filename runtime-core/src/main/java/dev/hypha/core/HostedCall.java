@@ -105,8 +105,11 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     void ended() {
         forgetTarget();
         known().release();
-        run.ended(outcomeNow());
-        countEnd();
+        try {
+            run.ended(outcomeNow());
+        } finally {
+            countEnd();
+        }
     }
 
     StoredRun run() {

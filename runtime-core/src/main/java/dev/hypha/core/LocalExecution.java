@@ -43,7 +43,10 @@ final class LocalExecution extends Execution {
             call.saveArguments();
         }
         if (hasCallersClasses) {
-            return unit.isolation().arguments(call.call().function(), call.arguments());
+            @Nullable Object saved = call.known().arguments;
+            return saved != null
+                    ? saved
+                    : unit.isolation().arguments(call.call().function(), call.arguments());
         }
         WireWriter out = Isolation.writer(call.origin().values());
         call.writeArguments(out, null);
@@ -84,9 +87,11 @@ final class LocalExecution extends Execution {
         return spawned.known().deadlineNanos;
     }
 
+    /// Saved arguments are copied only now, so that a queued call holds them once.
     @Override
+    @SuppressWarnings("ReferenceEquality") // the very object must stay unchanged for the next attempt
     Object takeArguments() {
-        return arguments;
+        return arguments == spawned.known().arguments ? unit.isolation().arguments(function(), arguments) : arguments;
     }
 
     /// The arguments as they were when the call was placed here. Another node receives them if the call does
