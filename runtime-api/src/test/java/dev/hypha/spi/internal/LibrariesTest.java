@@ -28,7 +28,7 @@ class LibrariesTest {
     @Test
     void theOrderOfMetricsDoesNotDependOnTheClassPath() {
         assertEquals(
-                List.of("hypha.placement.avoided", "z", "y"),
+                List.of("hypha.placement.avoided", "hypha.node.release", "z", "y"),
                 of(withMetric("b", "y"), withMetric("a", "z")).metrics().stream()
                         .map(DeclaredMetric::name)
                         .toList());
