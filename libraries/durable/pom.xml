@@ -15,6 +15,11 @@
   <name>Hypha :: durable</name>
   <description>Calls that are stored before they run, and outlive their caller and every node</description>
 
+  <properties>
+    <!-- These tests end the build, and mostly wait for polls and leases. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hypha</groupId>
