@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param rowBytes at least the size of its longest clean row; for a plain file, an estimate
 /// @param width how many places the clean rows have so far
 /// @param csvOptions how DuckDB reads it, if it is plain CSV; otherwise empty
-/// @param choices the notes on its [Ambiguities]; each ends with a semicolon and the option that decides
+/// @param choices the notes on what is ambiguous; each ends with a semicolon and the option that decides
 public record FileContent(
         List<FileColumn> columns,
         List<String> losses,
