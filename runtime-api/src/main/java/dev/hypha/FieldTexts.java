@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,9 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns the values of an exception's fields into texts by path, and back. Only the declared types decide what is
 /// made, so the texts name no class. `docs/protocol.md`, "Fields", has the format.
+///
+/// Add no types here: this is what older nodes read, and [FieldValues] gives all else to the codec.
 final class FieldTexts {
     private static final String VALUE = "=";
-    private static final String NOT_SENT = "!";
+
     private static final int CHARS_MAX = 32 * 1024;
     private static final int PATH_CHARS_MAX = 256;
 
@@ -72,13 +73,16 @@ final class FieldTexts {
         this.texts = texts;
     }
 
-    /// Adds a value, or a mark that it cannot be sent.
-    void put(String path, Type type, Callable<@Nullable Object> value) {
+    /// Adds a value, or nothing if its type or size does not fit this form.
+    boolean tryPut(String path, Type type, Object value) {
+        int charsBefore = charsLeft;
         try {
-            write(path, type, value.call());
-        } catch (Exception e) {
-            texts.keySet().removeIf(each -> each.startsWith(path + "/"));
-            texts.put(path, NOT_SENT);
+            write(path, type, value);
+            return true;
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            texts.keySet().removeIf(each -> each.equals(path) || each.startsWith(path + "/"));
+            charsLeft = charsBefore;
+            return false;
         }
     }
 
@@ -143,8 +147,9 @@ final class FieldTexts {
             return Array.get(Array.newInstance(raw, 1), 0);
         }
         if (!stored.startsWith(VALUE) || path.length() > PATH_CHARS_MAX) {
-            throw new IllegalArgumentException("its field " + path + " was not sent, because of its size or its type "
-                    + type.getTypeName() + "; change the type, or make the field transient");
+            throw new IllegalArgumentException(
+                    "its field " + path + " was not sent, because of its size or its type " + type.getTypeName()
+                            + "; change the type, make the field transient, or upgrade a node of an older release");
         }
         String text = stored.substring(VALUE.length());
         spend(text.length());

@@ -1,9 +1,11 @@
 package dev.hypha;
 
+import dev.hypha.spi.ValueCodec;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
 
 /// The frames of a [ThrowableData], together with facts about the throwable that are not among its components. They
 /// are kept here because programs rely on the components of that record, so none can be added. As a list, this is
@@ -13,13 +15,19 @@ final class NotedFrames extends AbstractList<StackTraceElement> implements Rando
     private final List<String> superclasses;
     private final boolean givenUp;
     private final Map<String, String> fields;
+    private final @Nullable ValueCodec codec;
 
     NotedFrames(
-            List<StackTraceElement> frames, List<String> superclasses, boolean givenUp, Map<String, String> fields) {
+            List<StackTraceElement> frames,
+            List<String> superclasses,
+            boolean givenUp,
+            Map<String, String> fields,
+            @Nullable ValueCodec codec) {
         this.frames = List.copyOf(frames);
         this.superclasses = List.copyOf(superclasses);
         this.givenUp = givenUp;
         this.fields = Map.copyOf(fields);
+        this.codec = codec;
     }
 
     /// An unmodifiable copy that keeps these additional facts.
@@ -33,6 +41,11 @@ final class NotedFrames extends AbstractList<StackTraceElement> implements Rando
 
     static Map<String, String> fields(List<StackTraceElement> frames) {
         return frames instanceof NotedFrames noted ? noted.fields : Map.of();
+    }
+
+    /// The caller's codec, if a field needs one.
+    static @Nullable ValueCodec codec(List<StackTraceElement> frames) {
+        return frames instanceof NotedFrames noted ? noted.codec : null;
     }
 
     static boolean isGivenUp(List<StackTraceElement> frames) {

@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import dev.hypha.spi.ValueCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,13 +31,16 @@ final class ThrowableCopy {
     private static final int CAUSES_READ_MAX = 10_000;
 
     private final Set<Throwable> copied = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final @Nullable ValueCodec codec;
     private int throwablesLeft = THROWABLES_MAX;
     private int charsLeft = ALL_CHARS_MAX;
 
-    private ThrowableCopy() {}
+    private ThrowableCopy(@Nullable ValueCodec codec) {
+        this.codec = codec;
+    }
 
-    static ThrowableData of(Throwable thrown) {
-        return new ThrowableCopy().copy(thrown, 0);
+    static ThrowableData of(Throwable thrown, @Nullable ValueCodec codec) {
+        return new ThrowableCopy(codec).copy(thrown, 0);
     }
 
     /// Copies a chain of causes. They come before all suppressed throwables, because they matter more.
@@ -117,7 +121,7 @@ final class ThrowableCopy {
                 + "... (cut)";
     }
 
-    private static List<StackTraceElement> frames(Throwable thrown, boolean withStack, boolean withState) {
+    private List<StackTraceElement> frames(Throwable thrown, boolean withStack, boolean withState) {
         if (thrown instanceof RemoteCause remote) {
             return remote.data().frames();
         }
@@ -125,7 +129,8 @@ final class ThrowableCopy {
                 withStack ? stackOf(thrown) : List.of(),
                 superclassesOf(thrown),
                 isGivenUp(thrown),
-                withState && !(thrown instanceof CallFailedException) ? ThrowableState.of(thrown) : Map.of());
+                withState && !(thrown instanceof CallFailedException) ? ThrowableState.of(thrown, codec) : Map.of(),
+                null);
     }
 
     private static boolean isGivenUp(Throwable thrown) {

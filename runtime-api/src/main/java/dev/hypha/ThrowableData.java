@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import dev.hypha.spi.ValueCodec;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -42,7 +43,32 @@ public record ThrowableData(
     /// @param thrown a throwable
     /// @return the data
     public static ThrowableData of(Throwable thrown) {
-        return ThrowableCopy.of(thrown);
+        return ThrowableCopy.of(thrown, null);
+    }
+
+    /// The throwable as data, like [#of], but with all fields that could be arguments. For runtimes.
+    ///
+    /// @param thrown a throwable
+    /// @param values the codec of the function that has thrown it
+    /// @return the data
+    public static ThrowableData encoded(Throwable thrown, ValueCodec values) {
+        return ThrowableCopy.of(thrown, values);
+    }
+
+    /// The same throwable, whose fields and those of its causes a codec will read. Nothing is read before
+    /// [CallFailedException#thrown] asks for it. For runtimes.
+    ///
+    /// @param values the codec of the caller
+    /// @return the data, which refers to the codec only if a field needs it
+    public ThrowableData decodedBy(ValueCodec values) {
+        return new ThrowableData(
+                type,
+                message,
+                FieldValues.needCodec(fields())
+                        ? new NotedFrames(frames, superclasses(), NotedFrames.isGivenUp(frames), fields(), values)
+                        : frames,
+                cause.map(each -> each.decodedBy(values)),
+                suppressed);
     }
 
     /// The same throwable with an additional outermost frame, which describes the hop of the call to its node.
@@ -57,7 +83,8 @@ public record ThrowableData(
         return new ThrowableData(
                 type,
                 message,
-                new NotedFrames(stitched, superclasses(), NotedFrames.isGivenUp(frames), fields()),
+                new NotedFrames(
+                        stitched, superclasses(), NotedFrames.isGivenUp(frames), fields(), NotedFrames.codec(frames)),
                 cause,
                 suppressed);
     }
@@ -111,7 +138,12 @@ public record ThrowableData(
     /// @param givenUp whether it is the [CallFailedException] of a call that was given up
     /// @return the data with both facts
     public ThrowableData knowing(List<String> known, boolean givenUp) {
-        return new ThrowableData(type, message, new NotedFrames(frames, known, givenUp, fields()), cause, suppressed);
+        return new ThrowableData(
+                type,
+                message,
+                new NotedFrames(frames, known, givenUp, fields(), NotedFrames.codec(frames)),
+                cause,
+                suppressed);
     }
 
     /// The values of its fields, from which [CallFailedException#thrown] makes it again. For runtimes. They may be
@@ -130,7 +162,7 @@ public record ThrowableData(
         return new ThrowableData(
                 type,
                 message,
-                new NotedFrames(frames, superclasses(), NotedFrames.isGivenUp(frames), sent),
+                new NotedFrames(frames, superclasses(), NotedFrames.isGivenUp(frames), sent, NotedFrames.codec(frames)),
                 cause,
                 suppressed);
     }

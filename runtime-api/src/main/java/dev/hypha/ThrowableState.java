@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import dev.hypha.spi.ValueCodec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -37,23 +38,23 @@ final class ThrowableState {
     private ThrowableState() {}
 
     /// The state of a throwable; empty if it has none, or that cannot be read.
-    static Map<String, String> of(Throwable thrown) {
+    static Map<String, String> of(Throwable thrown, @Nullable ValueCodec codec) {
         try {
             Class<?> type = thrown.getClass();
             if (!hasState(type)) {
                 return Map.of();
             }
             Map<String, String> state = new HashMap<>(Map.of(SENT, VERSION));
-            FieldTexts texts = new FieldTexts(state);
+            FieldValues values = new FieldValues(state, codec);
             for (Method getter : gettersOf(type)) {
-                texts.put("#" + getter.getName(), getter.getReturnType(), () -> getter.invoke(thrown));
+                values.put("#" + getter.getName(), getter.getReturnType(), () -> getter.invoke(thrown));
             }
             if (overridesMessage(type)) {
                 @Nullable String given = givenMessage(thrown);
-                texts.put(MESSAGE, String.class, () -> given);
+                values.put(MESSAGE, String.class, () -> given);
             }
             for (Field field : fieldsOf(type)) {
-                texts.put(pathOf(field), field.getGenericType(), () -> {
+                values.put(pathOf(field), field.getGenericType(), () -> {
                     field.setAccessible(true);
                     return field.get(thrown);
                 });
@@ -72,17 +73,17 @@ final class ThrowableState {
             throw new IllegalArgumentException(
                     "its node has not sent its fields; upgrade that node, or for a durable call turn on durable.store-exception-fields");
         }
-        FieldTexts texts = new FieldTexts(data.fields());
+        FieldValues values = new FieldValues(data.fields(), NotedFrames.codec(data.frames()));
         @Nullable
         Object message = overridesMessage(type)
-                ? texts.get(MESSAGE, String.class)
+                ? values.get(MESSAGE, String.class)
                 : data.message().isEmpty() ? null : data.message();
         List<@Nullable Object> arguments = new ArrayList<>();
         for (Method getter : gettersOf(type)) {
             arguments.add(
                     getter.getName().equals("getMessage")
                             ? message
-                            : texts.get("#" + getter.getName(), getter.getReturnType()));
+                            : values.get("#" + getter.getName(), getter.getReturnType()));
         }
         if (arguments.isEmpty()) {
             arguments.add(message);
@@ -93,7 +94,7 @@ final class ThrowableState {
                 throw new IllegalArgumentException(
                         "its field " + pathOf(field) + " is in a package that is not open; name a superclass");
             }
-            field.set(made, texts.get(pathOf(field), field.getGenericType()));
+            field.set(made, values.get(pathOf(field), field.getGenericType()));
         }
         return made;
     }

@@ -113,7 +113,9 @@ class ReleasedOptionalFramesTest {
         assertEquals(402, made.code);
         assertEquals(declined().lines, made.lines);
         assertEquals(Files.readString(fixture), hex(new ThrewFrame(read.thrown())));
-        assertEquals(Files.readString(fixture), hex(new ThrewFrame(ThrowableData.of(declined()))));
+        assertEquals(
+                Files.readString(fixture),
+                hex(new ThrewFrame(ThrowableData.encoded(declined(), new ForyCodec(CatalogueSet.of())))));
     }
 
     @ParameterizedTest

@@ -52,6 +52,11 @@ final class FoundFunction<R> extends FunctionDescriptor<Object, R> {
         }
     }
 
+    /// The codec for the outcome of a function. That of a found one belongs to the unit that has looked for it.
+    static ValueCodec valuesOf(FunctionDescriptor<?, ?> function, CallHost host) {
+        return function instanceof FoundFunction<?> found ? found.values : host.valuesOf(function);
+    }
+
     private static Optional<FunctionDescriptor<?, ?>> exportOf(CallKind kind, Class<?> type) {
         return kind.unit().isEmpty()
                 ? Optional.empty()

@@ -12,6 +12,7 @@ import dev.hypha.durable.internal.data.Results;
 import dev.hypha.durable.internal.data.StoredFailure;
 import dev.hypha.durable.internal.store.Queries;
 import dev.hypha.durable.internal.worker.Parent;
+import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -83,17 +84,18 @@ final class StoredCall<R> implements Submitted<R> {
     @SuppressWarnings("NullAway") // a null result is a value of R where R admits it
     private Outcome<R> outcomeOf(Queries.Ending ending) {
         String id = id();
+        ValueCodec values =
+                FoundFunction.valuesOf(call.function(), requester.service().host());
         if (ending.failure().isPresent()) {
             Outcome.Failed<R> failed = new Outcome.Failed<>(
                     call.named(call.name().map(name -> id + " " + name).orElse(id.isBlank() ? "durable" : id)),
-                    StoredFailure.read(ending.failure().get()));
+                    StoredFailure.read(ending.failure().get(), values));
             stepOf.ifPresent(parent -> parent.steps().sawFail(end.seq(), failed));
             return failed;
         }
         CheckedBytes result =
                 ending.result().orElseThrow(() -> Errors.damaged("the outcome of '" + id + "' is missing"));
-        return new Outcome.Success<>(Results.read(
-                call.function(), id, result, requester.service().host().valuesOf(call.function())));
+        return new Outcome.Success<>(Results.read(call.function(), id, result, values));
     }
 
     private <T> T ask(Function<String, Request<T>> request, Class<T> type) {

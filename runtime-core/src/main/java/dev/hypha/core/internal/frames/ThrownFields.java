@@ -1,6 +1,8 @@
 package dev.hypha.core.internal.frames;
 
+import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.util.HashMap;
@@ -22,6 +24,13 @@ public final class ThrownFields {
             });
             thrown.cause().ifPresent(cause -> write(cause, out));
         }
+    }
+
+    /// Gives a failure the caller's codec, with which its exception can be made again.
+    public static Failure decodedBy(ValueCodec values, Failure failure) {
+        return failure instanceof Failure.Threw(var thrown, var node) && hasAny(thrown)
+                ? new Failure.Threw(thrown.decodedBy(values), node)
+                : failure;
     }
 
     private static boolean hasAny(ThrowableData thrown) {

@@ -5,6 +5,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.ThrowableData;
 import dev.hypha.durable.DurableException;
+import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,14 @@ public record StoredFailure(
         } catch (RuntimeException e) {
             return of(Errors.damaged("the call has failed, but its failure cannot be read"), true);
         }
+    }
+
+    /// Reads a failure whose exception a caller may make again.
+    public static Failure read(String json, ValueCodec values) {
+        Failure failure = read(json);
+        return failure instanceof Failure.Threw(var thrown, var node)
+                ? new Failure.Threw(thrown.decodedBy(values.forStore((_, _) -> {})), node)
+                : failure;
     }
 
     /// The failure of a call whose data is the cause.
