@@ -1,0 +1,245 @@
+package dev.hypha.testkit.internal.mix;
+
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.BROKEN_CONNECTION;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CHANGED_WORKERS;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CUT_OFF;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FENCE;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FULL_NODE;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.NO_WORKER;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.TAINT;
+
+import dev.hypha.testkit.internal.mix.CallEvent.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Checks the events of a mix against the [Invariant]s. It uses their order, but judges no duration.
+public final class Checker {
+    private final Map<String, CallHistory> calls;
+    private final Circumstances around;
+    private final List<Violation> found = new ArrayList<>();
+
+    private Checker(Map<String, CallHistory> calls, Circumstances around) {
+        this.calls = calls;
+        this.around = around;
+    }
+
+    /// Returns all violations in the events of a cluster that is at rest.
+    public static List<Violation> check(Mix mix, Collection<CallEvent> events, Circumstances around) {
+        Checker checker = new Checker(CallHistory.of(mix, events), around);
+        for (CallHistory call : checker.calls.values()) {
+            checker.checkReported(call);
+            checker.checkOutcomes(call);
+            checker.checkStarts(call);
+            checker.checkKey(call);
+            checker.checkDetached(call);
+            checker.checkScopes(call);
+            checker.checkReasons(call);
+            checker.checkCheckpoints(call);
+        }
+        checker.checkResource();
+        return checker.found;
+    }
+
+    /// Returns a violation for each thing that a node at rest holds, by `NodeBridge.held()`.
+    public static List<Violation> checkHeld(String node, Map<String, Long> held) {
+        return new TreeSet<>(held.keySet())
+                .stream()
+                        .map(what -> new Violation(
+                                Invariant.NOTHING_HELD, what, "node " + node + " holds " + held.get(what)))
+                        .toList();
+    }
+
+    private void require(boolean holds, CallHistory call, Invariant invariant, String otherwise) {
+        if (!holds) {
+            found.add(call.violates(invariant, otherwise));
+        }
+    }
+
+    private boolean survived(CallEvent event) {
+        return !around.killed().contains(event.node());
+    }
+
+    private void checkReported(CallHistory call) {
+        for (CallEvent each : call.all(Kind.VIOLATED)) {
+            String invariant = each.firstWord();
+            found.add(call.violates(Invariant.valueOf(invariant), each.detail().substring(invariant.length() + 1)));
+        }
+    }
+
+    private void checkOutcomes(CallHistory call) {
+        for (CallEvent spawn : call.all(Kind.SPAWNED)) {
+            List<CallEvent> readings = call.outcomes(spawn);
+            if (readings.isEmpty()) {
+                require(
+                        call.plan().has(Feature.DETACHED) || !survived(spawn),
+                        call,
+                        Invariant.ONE_OUTCOME,
+                        "no outcome");
+                continue;
+            }
+            CallEvent outcome = readings.getFirst();
+            require(
+                    outcome.describe().equals(readings.getLast().describe()),
+                    call,
+                    Invariant.ONE_OUTCOME,
+                    "the outcome changed");
+            if (outcome.kind() == Kind.SUCCEEDED) {
+                require(
+                        call.all(Kind.ENDED).size()
+                                        > call.all(Kind.THROWS, Kind.STOPPED).size()
+                                || !around.killed().isEmpty(),
+                        call,
+                        Invariant.VALUES,
+                        "a result that no run returned");
+                continue;
+            }
+            boolean ran =
+                    call.all(Kind.STARTED).stream().anyMatch(each -> each.task().equals(spawn.task()));
+            require(
+                    !ran || outcome.kind() == Kind.FAILED,
+                    call,
+                    Invariant.MAY_HAVE_RUN,
+                    "ran, though " + outcome.firstWord() + " denies it");
+            require(
+                    !survived(spawn) || FailureCauses.explain(outcome, call.plan(), around),
+                    call,
+                    Invariant.NO_LOSS,
+                    outcome.firstWord() + " without a cause");
+        }
+    }
+
+    private void checkStarts(CallHistory call) {
+        Plan plan = call.plan();
+        boolean onBothSides = plan.has(Feature.DETACHED) && plan.has(Feature.RETRIES) && around.any(BROKEN_CONNECTION);
+        boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
+        Set<String> seen = new HashSet<>();
+        for (CallEvent start : call.all(Kind.STARTED)) {
+            require(
+                    seen.add(start.task() + "/" + start.attempt()) || onBothSides,
+                    call,
+                    Invariant.AT_MOST_ONCE,
+                    "an attempt ran twice");
+            require(
+                    start.attempt() <= (plan.has(Feature.RETRIES) ? Plan.ATTEMPTS : 1) || mayMove,
+                    call,
+                    Invariant.AT_MOST_ONCE,
+                    "too many attempts");
+        }
+    }
+
+    private void checkKey(CallHistory call) {
+        Plan plan = call.plan();
+        boolean mayRunAgain = plan.has(Feature.RETRIES) && (plan.mayBeStopped() || plan.throwsIn(1));
+        if (plan.has(Feature.KEYS)
+                && !mayRunAgain
+                && !around.any(BROKEN_CONNECTION, CHANGED_WORKERS, CUT_OFF, TAINT, FENCE)) {
+            require(call.all(Kind.STARTED).size() <= 1, call, Invariant.KEYS, "a key ran twice");
+        }
+    }
+
+    private void checkDetached(CallHistory call) {
+        if (!call.plan().has(Feature.DETACHED) || !call.all(Kind.STARTED).isEmpty()) {
+            return;
+        }
+        for (CallEvent spawn : call.all(Kind.SPAWNED)) {
+            boolean logged = around.warnings().stream()
+                    .anyMatch(line -> line.contains("HYP-CALL-018") && line.contains(spawn.task() + " "));
+            require(logged || !survived(spawn), call, Invariant.DETACHED, "neither ran nor was logged");
+            boolean hasCause = call.plan().has(Feature.DEADLINES)
+                    || around.any(BROKEN_CONNECTION, CUT_OFF, NO_WORKER, FULL_NODE, TAINT, FENCE);
+            require(hasCause, call, Invariant.DETACHED, "dropped without a cause");
+        }
+    }
+
+    /// Compares the runs of a call with its own scope and those of its ancestors.
+    private void checkScopes(CallHistory call) {
+        if (around.any(BROKEN_CONNECTION, CUT_OFF)) {
+            return; // a lost call may not have stopped
+        }
+        for (Plan above = call.plan();
+                above != null && !above.has(Feature.DETACHED) && !above.has(Feature.STUBBORN);
+                above = above.parent().orElse(null)) {
+            CallHistory owner = calls.get(above.name());
+            List<CallEvent> closes = owner == null ? List.of() : owner.all(Kind.SCOPE_CLOSED);
+            if (!closes.isEmpty()) {
+                boolean ended = call.all(Kind.STARTED, Kind.ENDED).stream()
+                        .allMatch(each -> each.nanos() <= closes.getLast().nanos());
+                require(
+                        ended,
+                        call,
+                        Invariant.SCOPES,
+                        above.equals(call.plan())
+                                ? "ran after its scope was closed"
+                                : "ran after an ancestor's scope was closed");
+            }
+        }
+    }
+
+    private void checkReasons(CallHistory call) {
+        Plan plan = call.plan();
+        for (CallEvent stop : call.all(Kind.STOPPED)) {
+            boolean possible = switch (stop.detail()) {
+                case "CANCELLED" ->
+                    plan.has(Feature.CANCELS)
+                            || plan.has(Feature.SCOPES)
+                            || (!plan.has(Feature.DETACHED) && plan.parent().isPresent())
+                            || around.any(BROKEN_CONNECTION, CUT_OFF);
+                case "DEADLINE" -> FailureCauses.hasDeadline(plan);
+                case "MOVED" -> plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
+                case "EVICTED" -> around.any(TAINT);
+                default -> false;
+            };
+            require(possible, call, Invariant.STOPPING, "interrupted with the wrong reason '" + stop.detail() + "'");
+        }
+    }
+
+    private void checkCheckpoints(CallHistory call) {
+        if (!call.plan().has(Feature.CHECKPOINTS) || around.any(BROKEN_CONNECTION, CUT_OFF)) {
+            return;
+        }
+        for (CallEvent end : call.all(Kind.THROWS, Kind.STOPPED)) {
+            for (CallEvent next : call.all(Kind.STARTED)) {
+                if (next.task().equals(end.task()) && next.attempt() == end.attempt() + 1) {
+                    require(
+                            next.detail().equals("from checkpoint " + end.attempt()),
+                            call,
+                            Invariant.CHECKPOINTS,
+                            "an attempt lacks the last checkpoint");
+                }
+            }
+        }
+    }
+
+    private void checkResource() {
+        record Use(CallHistory call, CallEvent start, CallEvent end) {}
+        List<Use> uses = new ArrayList<>();
+        for (CallHistory call : calls.values()) {
+            if (call.plan().has(Feature.RESOURCES)) {
+                call.all(Kind.STARTED)
+                        .forEach(start -> call.end(start).ifPresent(end -> uses.add(new Use(call, start, end))));
+            }
+        }
+        uses.sort(Comparator.comparingLong(each -> each.start.nanos()));
+        Map<String, Use> lastByNode = new HashMap<>();
+        for (Use use : uses) {
+            Use last = lastByNode.put(use.start.node(), use);
+            // An abandoned function may outlive its node, whose successor has the same name.
+            if (last != null
+                    && survived(use.start)
+                    && !(last.call.plan().has(Feature.STUBBORN) && around.any(CHANGED_WORKERS))) {
+                require(
+                        last.end.nanos() <= use.start.nanos(),
+                        use.call,
+                        Invariant.ADMISSION,
+                        "two calls held one resource");
+            }
+        }
+    }
+}

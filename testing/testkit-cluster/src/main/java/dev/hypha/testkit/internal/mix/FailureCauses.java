@@ -1,0 +1,41 @@
+package dev.hypha.testkit.internal.mix;
+
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.BROKEN_CONNECTION;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CHANGED_WORKERS;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CUT_OFF;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FENCE;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FULL_NODE;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.NO_WORKER;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.TAINT;
+
+/// Knows what can cause each failure.
+final class FailureCauses {
+    private FailureCauses() {}
+
+    static boolean explain(CallEvent failure, Plan plan, Circumstances around) {
+        // If no node accepts a later attempt, the outcome is that of an earlier one.
+        boolean unplaced = around.any(NO_WORKER, CUT_OFF, TAINT, FENCE, FULL_NODE);
+        return switch (failure.firstWord()) {
+            case "Threw" ->
+                failure.detail().contains("planned")
+                        ? unplaced || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION))
+                        : plan.name().endsWith(Plan.WRITER) && failure.detail().contains("ChannelException");
+            case "TimedOut" -> hasDeadline(plan);
+            case "Cancelled" ->
+                plan.mayBeStopped() || around.any(CUT_OFF) || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION));
+            case "Lost", "Poisoned" -> around.any(BROKEN_CONNECTION, CUT_OFF);
+            case "NotStarted", "Unplaceable", "Moved" ->
+                around.any(NO_WORKER, CUT_OFF, TAINT) || (unplaced && around.any(BROKEN_CONNECTION, CHANGED_WORKERS));
+            case "Rejected" -> around.any(FULL_NODE);
+            case "Evicted" -> around.any(TAINT);
+            case "Fenced" -> around.any(FENCE) && !plan.has(Feature.RETRIES);
+            default -> false;
+        };
+    }
+
+    static boolean hasDeadline(Plan plan) {
+        return plan.has(Feature.DEADLINES)
+                || (!plan.has(Feature.DETACHED)
+                        && plan.parent().filter(FailureCauses::hasDeadline).isPresent());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.hypha.testkit.internal.mix;
+
+/// What a call of a [Mix] may use.
+public enum Feature {
+    /// The function sleeps for up to 64 ms.
+    SLEEPING(2),
+    /// It sleeps for seconds, so that calls that wait for it without a need are noticed.
+    LONG(8),
+    /// It is CPU-bound.
+    COMPUTING(5),
+    /// It is `nonBlocking`.
+    NON_BLOCKING(5),
+    /// It goes on for a moment after it was asked to stop.
+    CLEANUP(2),
+    /// It goes on until it is abandoned.
+    STUBBORN(8),
+    /// It spawns calls.
+    NESTED(4),
+    /// It reads a channel that its child writes.
+    CHANNELS(8),
+    /// It is idempotent, has attempts left, and may throw.
+    RETRIES(3),
+    /// It makes a checkpoint in each attempt.
+    CHECKPOINTS(2),
+    /// The call declares a processor.
+    PROCESSORS(3),
+    /// It needs [Mix#RESOURCE].
+    RESOURCES(4),
+    /// It has a priority.
+    PRIORITIES(3),
+    /// It has a deadline.
+    DEADLINES(3),
+    /// Its caller cancels it.
+    CANCELS(3),
+    /// It is detached.
+    DETACHED(5),
+    /// It is spawned twice with one idempotency key.
+    KEYS(6),
+    /// It is spawned in a scope.
+    SCOPES(4),
+    /// Its argument has up to 120 KB.
+    LARGE_ARGUMENTS(6),
+    /// Its result has up to 600 KB.
+    LARGE_RESULTS(6),
+    /// Its caller overwrites the argument after `spawn`.
+    CHANGED_ARGUMENTS(2);
+
+    /// One call in so many has it, unless the mix stresses it.
+    final int oneIn;
+
+    Feature(int oneIn) {
+        this.oneIn = oneIn;
+    }
+
+    /// Whether it takes so much time that few mixes should have it.
+    boolean isCostly() {
+        return this == LONG || this == STUBBORN || this == LARGE_RESULTS;
+    }
+}

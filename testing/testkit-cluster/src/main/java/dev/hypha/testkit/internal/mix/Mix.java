@@ -1,0 +1,60 @@
+package dev.hypha.testkit.internal.mix;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// The features that the calls of one seed use. It has about half of all, as some hide the faults of others.
+///
+/// @param seed decides the features and all plans, in any JVM
+/// @param used what some calls have
+/// @param stressed what most calls have
+public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
+    /// Each worker must have one unit of this resource.
+    public static final String RESOURCE = "db";
+
+    /// The grace period that nodes need to abandon a [Feature#STUBBORN] function. A shorter one is not allowed.
+    public static final Duration GRACE = Duration.ofSeconds(1);
+
+    /// Draws the features.
+    public static Mix of(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        Set<Feature> stressed = EnumSet.noneOf(Feature.class);
+        for (Feature each : Feature.values()) {
+            if (random.nextInt(100) < (each == Feature.SLEEPING ? 80 : each.isCostly() ? 15 : 45)) {
+                used.add(each);
+                if (random.nextInt(4) == 0
+                        && !Set.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN)
+                                .contains(each)) {
+                    stressed.add(each);
+                }
+            }
+        }
+        return new Mix(seed, used, stressed);
+    }
+
+    /// Draws a time between a microsecond and 64 ms, with each order of magnitude about as likely.
+    public static Duration moment(RandomGenerator random) {
+        return Duration.ofNanos(1_000L * (1 + random.nextInt(1 << random.nextInt(8, 17))));
+    }
+
+    /// Returns the plan of the call that has a name.
+    public Plan plan(String call) {
+        RandomGenerator random = random(call, "features");
+        Set<Feature> drawn = EnumSet.noneOf(Feature.class);
+        for (Feature each : used) {
+            if (stressed.contains(each) ? random.nextInt(5) > 0 : random.nextInt(each.oneIn) == 0) {
+                drawn.add(each);
+            }
+        }
+        return Plan.of(this, call, drawn);
+    }
+
+    /// Returns numbers that depend on nothing but the seed, a call and their purpose.
+    RandomGenerator random(String call, String purpose) {
+        return new SplittableRandom(seed * 0x2545F4914F6CDD1DL + ((long) call.hashCode() << 32) + purpose.hashCode());
+    }
+}

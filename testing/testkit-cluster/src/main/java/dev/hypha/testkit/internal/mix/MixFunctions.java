@@ -1,0 +1,41 @@
+package dev.hypha.testkit.internal.mix;
+
+import dev.hypha.annotations.DistributedFunction;
+
+/// The functions of the mix. They differ in their signatures and traits, which choose paths in the runtime.
+public final class MixFunctions {
+    private MixFunctions() {}
+
+    /// The checkpoint of the mix.
+    ///
+    /// @param attempt the attempt that has made it
+    public record Step(int attempt) {}
+
+    @DistributedFunction
+    static String immutable(long seed, String call) throws InterruptedException {
+        new FunctionRun(seed, call).follow();
+        return call;
+    }
+
+    /// Apart from [#immutable], as nodes learn for each function whether it is CPU-bound.
+    @DistributedFunction
+    static String computing(long seed, String call) throws InterruptedException {
+        return immutable(seed, call);
+    }
+
+    @DistributedFunction(nonBlocking = true)
+    static String inline(long seed, String call) {
+        new FunctionRun(seed, call).returnAtOnce();
+        return call;
+    }
+
+    @DistributedFunction
+    static byte[] mutable(long seed, String call, byte[] argument) throws InterruptedException {
+        return new FunctionRun(seed, call).followWith(argument);
+    }
+
+    @DistributedFunction(idempotent = true, checkpoint = Step.class)
+    static byte[] idempotent(long seed, String call, byte[] argument) throws InterruptedException {
+        return mutable(seed, call, argument);
+    }
+}

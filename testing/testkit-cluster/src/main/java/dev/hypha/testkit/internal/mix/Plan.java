@@ -1,0 +1,141 @@
+package dev.hypha.testkit.internal.mix;
+
+import static dev.hypha.testkit.internal.mix.Feature.CANCELS;
+import static dev.hypha.testkit.internal.mix.Feature.CHANGED_ARGUMENTS;
+import static dev.hypha.testkit.internal.mix.Feature.CHANNELS;
+import static dev.hypha.testkit.internal.mix.Feature.CHECKPOINTS;
+import static dev.hypha.testkit.internal.mix.Feature.COMPUTING;
+import static dev.hypha.testkit.internal.mix.Feature.DEADLINES;
+import static dev.hypha.testkit.internal.mix.Feature.DETACHED;
+import static dev.hypha.testkit.internal.mix.Feature.KEYS;
+import static dev.hypha.testkit.internal.mix.Feature.LARGE_ARGUMENTS;
+import static dev.hypha.testkit.internal.mix.Feature.LARGE_RESULTS;
+import static dev.hypha.testkit.internal.mix.Feature.LONG;
+import static dev.hypha.testkit.internal.mix.Feature.NESTED;
+import static dev.hypha.testkit.internal.mix.Feature.NON_BLOCKING;
+import static dev.hypha.testkit.internal.mix.Feature.PRIORITIES;
+import static dev.hypha.testkit.internal.mix.Feature.PROCESSORS;
+import static dev.hypha.testkit.internal.mix.Feature.RESOURCES;
+import static dev.hypha.testkit.internal.mix.Feature.RETRIES;
+import static dev.hypha.testkit.internal.mix.Feature.SCOPES;
+import static dev.hypha.testkit.internal.mix.Feature.SLEEPING;
+
+import dev.hypha.Call;
+import dev.hypha.Placement;
+import dev.hypha.RetryPolicy;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// What one call and its function do. Caller, function and checker each derive it from the call's name.
+///
+/// @param mix the mix that it is part of
+/// @param name such as `7`, or `7/2.1` for the first child of that call's second attempt
+/// @param features what it uses
+public record Plan(Mix mix, String name, Set<Feature> features) {
+    static final int ATTEMPTS = 4;
+
+    /// The end of the name of a child that writes to its parent's channel.
+    static final String WRITER = "writer";
+
+    private static final int DEPTH_MAX = 2;
+
+    /// Removes the features that do not go together.
+    static Plan of(Mix mix, String name, Set<Feature> drawn) {
+        if (name.endsWith(WRITER)) {
+            drawn.retainAll(EnumSet.of(PRIORITIES, DEADLINES, CANCELS));
+        }
+        if (drawn.contains(NON_BLOCKING)) {
+            drawn.retainAll(EnumSet.of(NON_BLOCKING, PRIORITIES, DEADLINES, CANCELS, DETACHED, KEYS, SCOPES));
+        }
+        // An attempt of these may run twice, and its children would then share their names.
+        boolean mayRepeat = drawn.contains(KEYS) || (drawn.contains(DETACHED) && drawn.contains(RETRIES));
+        if (mayRepeat || name.chars().filter(each -> each == '/').count() >= DEPTH_MAX) {
+            drawn.removeAll(EnumSet.of(NESTED, CHANNELS));
+        }
+        if (drawn.contains(NESTED) || drawn.contains(CHANNELS)) { // it would hold what its children wait for
+            drawn.removeAll(EnumSet.of(RESOURCES, PROCESSORS));
+        }
+        if (drawn.contains(DETACHED)) {
+            drawn.removeAll(EnumSet.of(CANCELS, SCOPES));
+        }
+        drawn.remove(drawn.contains(RETRIES) ? COMPUTING : CHECKPOINTS);
+        if (drawn.contains(COMPUTING)) {
+            drawn.removeAll(EnumSet.of(SLEEPING, LONG, LARGE_ARGUMENTS, LARGE_RESULTS, CHANGED_ARGUMENTS));
+        }
+        return new Plan(mix, name, drawn);
+    }
+
+    /// Whether it uses a feature.
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    Optional<Plan> parent() {
+        int end = name.lastIndexOf('/');
+        return end < 0 ? Optional.empty() : Optional.of(mix.plan(name.substring(0, end)));
+    }
+
+    Plan child(int attempt, String which) {
+        return mix.plan(name + "/" + attempt + "." + which);
+    }
+
+    /// Whether its caller, its deadline or the end of its parent may stop it.
+    boolean mayBeStopped() {
+        return has(CANCELS) || has(DEADLINES) || has(SCOPES) || (!has(DETACHED) && name.contains("/"));
+    }
+
+    Duration moment(String purpose) {
+        return Mix.moment(mix.random(name, purpose));
+    }
+
+    int number(String purpose, int bound) {
+        return mix.random(name, purpose).nextInt(bound);
+    }
+
+    Duration work() {
+        return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
+    }
+
+    /// Often the time of the work, so that the deadline meets the function's end.
+    Duration deadline() {
+        return work().isPositive() && number("close deadline", 4) == 0 ? work() : moment("deadline");
+    }
+
+    boolean throwsIn(int attempt) {
+        return has(RETRIES) && attempt <= number("failures", 3);
+    }
+
+    byte[] argument() {
+        return bytes("argument", has(LARGE_ARGUMENTS) ? 120_000 : 16);
+    }
+
+    byte[] result() {
+        return bytes("result", has(LARGE_RESULTS) ? 600_000 : 16);
+    }
+
+    byte[] channelContent() {
+        return bytes("channel", 1 << (8 + number("channel size", 9)));
+    }
+
+    private byte[] bytes(String purpose, int lengthMax) {
+        RandomGenerator random = mix.random(name, purpose);
+        byte[] bytes = new byte[random.nextInt(lengthMax / 6, lengthMax)];
+        for (int i = 0; i < bytes.length; i += 1 + bytes.length / 256) { // enough to notice a misplaced chunk
+            bytes[i] = (byte) random.nextInt(1, 128);
+        }
+        return bytes;
+    }
+
+    /// Adds the options to a call.
+    <R> Call<R> applyTo(Call<R> plain) {
+        Call<R> call = has(RESOURCES) ? plain.on(Placement.ANY.requiring(Mix.RESOURCE, 1)) : plain;
+        call = has(RETRIES) ? call.retrying(new RetryPolicy(ATTEMPTS, moment("pause"), Duration.ofMillis(100))) : call;
+        call = has(PROCESSORS) ? call.processors(1) : call;
+        call = has(PRIORITIES) ? call.priority(number("priority", 5) - 2) : call;
+        call = has(DEADLINES) ? call.within(deadline()) : call;
+        return has(KEYS) ? call.idempotencyKey(mix.seed() + "/" + name) : call;
+    }
+}
