@@ -13,7 +13,7 @@
 
   <artifactId>fuzz</artifactId>
   <name>Hypha :: fuzz</name>
-  <description>Fuzz targets of what reads bytes from others</description>
+  <description>Fuzz targets of what reads bytes from others, and stress tests of lock-free classes</description>
 
   <dependencyManagement>
     <dependencies>
@@ -87,6 +87,19 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>testkit-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- GPL 2 with the Classpath Exception: only for tests, in a module that is not shipped. -->
+    <dependency>
+      <groupId>org.openjdk.jcstress</groupId>
+      <artifactId>jcstress-core</artifactId>
+      <version>0.16</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

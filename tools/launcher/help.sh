@@ -152,6 +152,7 @@ A folder such as cli/ or libraries/stream runs all of that module. A scenario is
   shared          shared values of 50 MB, 20,000 shares, and a file of 1 GB on workers with a heap of 256 MB
   metaspace, greedyModules, mutatedModules
                   200 deployments of a unit; WebAssembly modules that take all they can, or are damaged
+  memoryOrder     races in the lock-free classes of calls and connections, with jcstress
   randomQueries   10,000 queries over three nodes, against one DuckDB
   durable         durable calls on SQLite and PostgreSQL: kills, outages, long lines, sleepers and large tables
   streamKilled, blockedSink, distinctKeys, largeWindow, files
