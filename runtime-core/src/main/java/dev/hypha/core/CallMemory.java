@@ -23,6 +23,7 @@ final class CallMemory {
     private final boolean lenient;
 
     private final AtomicLong used;
+    private final AtomicLong held = new AtomicLong();
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
     CallMemory(long limit, boolean lenient, AtomicLong used) {
@@ -46,6 +47,11 @@ final class CallMemory {
         return heap / 100 * Integer.parseInt(percent);
     }
 
+    /// The bytes that this node has reserved.
+    long held() {
+        return held.get();
+    }
+
     /// Whether a call fits when all others have ended.
     boolean fitsAlone(long bytes) {
         return fits(bytes, 0);
@@ -60,6 +66,7 @@ final class CallMemory {
     Share reserve(long bytes) {
         long before = used.getAndUpdate(now -> fits(bytes, now) ? now + bytes : now);
         if (fits(bytes, before)) {
+            held.addAndGet(bytes);
             return new Share(bytes);
         }
         long now = System.nanoTime();
@@ -85,7 +92,9 @@ final class CallMemory {
 
         /// Gives it back. Idempotent.
         void release() {
-            used.addAndGet(-bytes.getAndSet(0));
+            long freed = bytes.getAndSet(0);
+            used.addAndGet(-freed);
+            held.addAndGet(-freed);
         }
     }
 }

@@ -78,6 +78,14 @@ final class Executions {
         return reservations;
     }
 
+    KeyedOutcomes keys() {
+        return keyedOutcomes;
+    }
+
+    Set<CalleeSession> sessions() {
+        return sessions;
+    }
+
     HeldCalls held() {
         return held;
     }

@@ -60,6 +60,10 @@ final class KeyedOutcomes {
         }
     }
 
+    synchronized int running() {
+        return running.size();
+    }
+
     /// Registers a call with a key.
     ///
     /// @return true if it must run; otherwise it receives the outcome of the first one

@@ -109,6 +109,11 @@ final class LibraryBridge implements NodeBridge {
     }
 
     @Override
+    public Map<String, Long> held() {
+        return Holdings.of(node);
+    }
+
+    @Override
     public UnitHost units() {
         return node.units();
     }

@@ -63,7 +63,7 @@ public final class Peers {
     }
 
     /// The connections to all nodes, those to removed nodes first.
-    private Stream<CallerLink> links() {
+    Stream<CallerLink> links() {
         return Stream.concat(retired.stream(), peers.values().stream()).flatMap(peer -> peer.links().stream());
     }
 

@@ -290,7 +290,7 @@ final class Processors {
         });
     }
 
-    private synchronized boolean isIdle() {
+    synchronized boolean isIdle() {
         return queue.isIdle();
     }
 

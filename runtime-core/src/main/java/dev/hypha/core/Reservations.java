@@ -328,6 +328,11 @@ final class Reservations {
         return resource == null ? List.of() : List.copyOf(resource.holders);
     }
 
+    /// The number of holders of all resources.
+    synchronized int holders() {
+        return resources.values().stream().mapToInt(each -> each.holders.size()).sum();
+    }
+
     /// The next call of each resource for which calls wait.
     synchronized Map<String, Execution> nextInLine() {
         Map<String, Execution> next = new HashMap<>();

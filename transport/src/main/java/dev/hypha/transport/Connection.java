@@ -15,8 +15,8 @@ public interface Connection {
     /// The frame is written later, in the order of the calls, by the thread that then has the right to write. It is
     /// encoded directly into the outgoing buffer. Frames that the connection's own event loop sends while it
     /// delivers incoming ones are flushed together after it has delivered all of them. If too many bytes are
-    /// queued, this method waits for room, unless it is called on an event loop or the frame is on the control
-    /// lane.
+    /// queued, this method waits for room, unless it is called on an event loop or by a timer of the node, or the
+    /// frame is on the control lane.
     ///
     /// @param frame the frame; if the connection closes before it is written, [OutgoingFrame#dropped] is called
     void send(OutgoingFrame frame);

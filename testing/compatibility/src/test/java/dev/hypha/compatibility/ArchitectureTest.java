@@ -34,6 +34,7 @@ class ArchitectureTest {
             jobs.internal: cli graph graph-console stream stream-console
             core.internal.bridge: *
             placement.internal: runtime-core
+            transport.internal.ManagedConnection: runtime-core
             testkit.internal: testkit testkit-cluster
 
             # Every configuration that names a store checks its paths in the same way.

@@ -73,7 +73,7 @@ final class Backlog {
         return bytes(frames) > bytesMax;
     }
 
-    private long bytes(int frames) {
+    long bytes(int frames) {
         return counted.get() + (long) frames * FRAME_BYTES;
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 ///
 /// The link calls [#opened], then any number of times [#room], [#received] (or [#receive]) and [#readComplete],
 /// then [#closed] once, all on the event loop.
-final class FrameConnection implements Connection, FrameParser.Sink {
+final class FrameConnection implements Connection, ManagedConnection, FrameParser.Sink {
     private static final Logger LOG = NodeLog.of(FrameConnection.class);
 
     private enum State {
@@ -371,7 +371,30 @@ final class FrameConnection implements Connection, FrameParser.Sink {
 
     @Override
     public void send(OutgoingFrame frame) {
+        boolean usesRoom = !frame.control();
         writes.add(frame);
+        if (usesRoom) {
+            writes.awaitRoom();
+        }
+    }
+
+    @Override
+    public void sendWithoutWaiting(OutgoingFrame frame) {
+        writes.add(frame);
+    }
+
+    @Override
+    public void awaitRoom() {
+        writes.awaitRoom();
+    }
+
+    @Override
+    public Flow flow() {
+        return new Flow(
+                receiveCredit.unconsumed(),
+                setup.options().windowBytes(),
+                writes.queuedBytes(),
+                setup.options().queuedBytesMax());
     }
 
     @Override
@@ -401,10 +424,20 @@ final class FrameConnection implements Connection, FrameParser.Sink {
         writes.add(new Goodbye(why));
     }
 
+    @Override
+    public void giveUp(CloseReason why) {
+        Code code = why.kind() == CloseReason.Kind.DECLARED_DEAD ? Code.DECLARED_DEAD : Code.SILENT;
+        onLoop(() -> fail(why.kind(), code, why.message()));
+    }
+
     /// Breaks the link without a farewell; the peer does not learn the reason.
     void abort(CloseReason why) {
+        onLoop(() -> end(why));
+    }
+
+    private void onLoop(Runnable ending) {
         try {
-            link.execute(() -> end(why));
+            link.execute(ending);
         } catch (RejectedExecutionException e) {
             LOG.debug("closed already", e);
         }

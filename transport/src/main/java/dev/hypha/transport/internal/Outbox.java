@@ -61,6 +61,10 @@ final class Outbox {
         return !credit.isLeft();
     }
 
+    long queuedBytes() {
+        return backlog.bytes(data.size());
+    }
+
     /// Waits while too much is queued.
     void awaitRoom(BooleanSupplier ended) {
         if (backlog.isTooMuch(data.size())) {

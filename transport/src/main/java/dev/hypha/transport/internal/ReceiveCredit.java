@@ -57,6 +57,11 @@ final class ReceiveCredit {
         return back > 0 && announced.compareAndSet(false, true);
     }
 
+    /// The bytes that have arrived and are not consumed. It may be too high while credit is sent.
+    long unconsumed() {
+        return (long) RECEIVED.getAcquire(this) - granted - consumed.get();
+    }
+
     /// Returns the credit to send, and resets it. Called while the frame with the credit is written.
     ///
     /// @return the number of bytes, which may be 0

@@ -2,6 +2,7 @@ package dev.hypha.transport.internal;
 
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.OutgoingFrame;
 import dev.hypha.transport.TransportOptions;
@@ -96,9 +97,18 @@ final class WriteQueue {
         turn();
         if (link.inEventLoop()) {
             writeEarlyIfMuch();
-        } else if ((owned || outbox.lacksCredit()) && !LoopThread.isCurrent() && !frame.control()) {
+        }
+    }
+
+    /// Waits while too much is queued, unless all calls of the node depend on this thread.
+    void awaitRoom() {
+        if ((owned || outbox.lacksCredit()) && !NodeThread.isCurrent()) {
             outbox.awaitRoom(() -> closed != null);
         }
+    }
+
+    long queuedBytes() {
+        return outbox.queuedBytes();
     }
 
     private void writeEarlyIfMuch() {

@@ -85,6 +85,9 @@ public interface NodeBridge {
     /// Runs calls that a library has stored.
     CallHost calls();
 
+    /// All that the node holds for calls, such as slots, credit and entries of tables. It is empty at rest.
+    Map<String, Long> held();
+
     /// The node's units of code.
     UnitHost units();
 

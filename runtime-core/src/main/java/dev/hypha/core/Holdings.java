@@ -1,0 +1,62 @@
+package dev.hypha.core;
+
+import dev.hypha.transport.Connection;
+import dev.hypha.transport.internal.ManagedConnection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// One reading of all that a node holds for calls, by which tests find leaks.
+final class Holdings {
+    private final Map<String, Long> held = new TreeMap<>();
+
+    private Holdings() {}
+
+    /// Returns the amounts that are not 0, by name.
+    static Map<String, Long> of(NodeParts node) {
+        Holdings all = new Holdings();
+        all.ofCaller(node);
+        all.ofCallee(node.executions());
+        return all.held;
+    }
+
+    private void ofCaller(NodeParts node) {
+        add("open calls", node.dispatcher().open().count());
+        add("pending calls", node.dispatcher().pending().size());
+        node.peers().links().forEach(link -> {
+            add("entries of links", link.calls().all().size());
+            add("load of links", link.outstanding());
+            ofConnection(link.connection());
+        });
+    }
+
+    private void ofCallee(Executions executions) {
+        add("executions", executions.all().size());
+        add("slots", executions.gate().running());
+        add("calls that wait for a slot", executions.gate().queued());
+        add("calls that wait for a processor", executions.gate().aside());
+        add("calls that wait for resources", executions.reservations().queued());
+        add("holders of resources", executions.reservations().holders());
+        add("processors", executions.processors().isIdle() ? 0 : 1);
+        add("bytes of memory", executions.memory().held());
+        add("running keys", executions.keys().running());
+        for (CalleeSession session : executions.sessions()) {
+            if (session.isClosed()) {
+                add("closed sessions", 1);
+            } else {
+                ofConnection(session.connection());
+            }
+        }
+    }
+
+    private void ofConnection(Connection connection) {
+        ManagedConnection.Flow flow = ManagedConnection.of(connection).flow();
+        add("bytes of credit", flow.unconsumed());
+        add("queued bytes", flow.queued());
+    }
+
+    private void add(String what, long amount) {
+        if (amount != 0) {
+            held.merge(what, amount, Long::sum);
+        }
+    }
+}
