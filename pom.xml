@@ -55,6 +55,7 @@
     <module>libraries/sql</module>
     <module>libraries/durable</module>
     <module>testing/testkit-cluster</module>
+    <module>testing/simulation</module>
     <module>libraries/blobs</module>
     <module>integrations/coordination-ratis</module>
     <module>libraries/units</module>
@@ -109,7 +110,8 @@
     <release.number>5</release.number>
     <release.commit/>
 
-    <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens. -->
+    <!-- Surefire's default; a module appends with <argLine>...</argLine> in its own properties. Never add-opens,
+         which would hide that the product needs it; only the simulation has it, for its own scheduler. -->
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.jit} ${test.jit.more}</argLine>
     <!-- CONTRIBUTING.md explains the tags. -DexcludedGroups=none runs all tests. -->
     <excludedGroups>process,large,long</excludedGroups>
@@ -558,7 +560,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <skippedModules>build-compiler,build-extension,build-junit,processor,testkit,testkit-support,fuzz,cli,quickstart,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
+            <skippedModules>build-compiler,build-extension,build-junit,processor,testkit,testkit-support,fuzz,simulation,cli,quickstart,samples,system-tests,distribution,bench,compatibility,bom</skippedModules>
             <excludePackageNames>*.internal:*.internal.*:dev.hypha.testkit.soak</excludePackageNames>
             <sourceFileExcludes>
               <!-- generated; ? so that Catalogue itself stays -->

@@ -21,7 +21,7 @@ END
 bench Runs the benchmarks.
 soak Disturbs a cluster under load in rounds, and checks after each that no call is unaccounted for.
 trial Runs the fault scenarios of coordination, rollouts and streams at full length, on real processes.
-simulate Tests the membership of a thousand simulated nodes with joins, losses, crashes and a partition.
+simulate Tests the membership of a thousand simulated nodes, or the guarantees of calls, with faults drawn from a seed.
 lab Like soak, with real network faults in network namespaces (Linux, root).
 install Puts Hypha into the local Maven repository, for projects of your own.
 docs Makes the API documentation, to read in a browser.
@@ -261,6 +261,7 @@ END
 usage_simulate() {
     cat <<'END'
 Usage: ./hypha simulate [OPTIONS]
+       ./hypha simulate calls [OPTIONS]    finds the races of a call instead, and has a help of its own
 
 Simulates the membership of a large cluster in virtual time, on one core. All nodes join at once, rest, crash one after
 the other, are partitioned and reunited, and lose a tenth of all packets for an hour. Exits with 1 at the first error:

@@ -21,6 +21,7 @@ class BomTest {
             "build-extension",
             "build-junit",
             "fuzz",
+            "simulation",
             "quickstart",
             "samples",
             "system-tests",

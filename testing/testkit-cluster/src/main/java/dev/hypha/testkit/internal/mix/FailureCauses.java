@@ -18,7 +18,7 @@ final class FailureCauses {
         return switch (failure.firstWord()) {
             case "Threw" ->
                 failure.detail().contains("planned")
-                        ? unplaced || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION))
+                        ? unplaced || plan.mayBeStopped() || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION))
                         : plan.name().endsWith(Plan.WRITER) && failure.detail().contains("ChannelException");
             case "TimedOut" -> hasDeadline(plan);
             case "Cancelled" ->

@@ -73,7 +73,8 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return features.contains(feature);
     }
 
-    Optional<Plan> parent() {
+    /// Returns the plan of the call that spawns it.
+    public Optional<Plan> parent() {
         int end = name.lastIndexOf('/');
         return end < 0 ? Optional.empty() : Optional.of(mix.plan(name.substring(0, end)));
     }
@@ -99,8 +100,8 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
     }
 
-    /// Often the time of the work, so that the deadline meets the function's end.
-    Duration deadline() {
+    /// Returns its time with [Feature#DEADLINES]: often that of the work, so that it meets the function's end.
+    public Duration deadline() {
         return work().isPositive() && number("close deadline", 4) == 0 ? work() : moment("deadline");
     }
 

@@ -1,0 +1,100 @@
+package dev.hypha.simulation.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+
+/// Holds threads up at points, which come before each access to shared state.
+///
+/// A race needs one thread to stop at one place while others do much. So each seed draws a few slow classes and slow
+/// points among those that it meets, and a stall often wakes a thread that waits to cancel a call or inject a fault.
+public final class Stalls {
+    /// What all stalls of a seed take at most, so that a wait of a second is never their fault.
+    private static final long BUDGET_NANOS = Duration.ofMillis(450).toNanos();
+
+    private static final int STALLS_PER_POINT = 3;
+    private static final int STALLS_PER_BUDGET_MIN = 7;
+
+    private final Scheduler scheduler;
+    private final SplittableRandom random;
+    private final int oneSlowClassIn;
+    private final int oneSwitchIn;
+    private final Map<String, Boolean> slowClasses = new IdentityHashMap<>();
+    private final Map<String, Point> points = new IdentityHashMap<>(1_024);
+    private final List<Thread> awaitingChance = new ArrayList<>();
+    private long leftNanos = BUDGET_NANOS;
+    private int oneSlowPointIn = 250;
+    private boolean enabled;
+
+    private static final class Point {
+        int stallsLeft;
+    }
+
+    Stalls(Scheduler scheduler, SplittableRandom random) {
+        this.scheduler = scheduler;
+        this.random = random;
+        this.oneSlowClassIn = 10 << random.nextInt(3);
+        this.oneSwitchIn = 16 << random.nextInt(4);
+    }
+
+    /// Lets the calling thread stall or give way. Rewritten classes call it, with constants.
+    public static void point(String type, String place) {
+        Scheduler scheduler = Scheduler.current();
+        if (scheduler.thread().atomic == 0 && scheduler.stalls().enabled && !scheduler.isInitializing()) {
+            scheduler.stalls().reach(type, place);
+        }
+    }
+
+    private void reach(String type, String place) {
+        scheduler.trace().mix(place.hashCode());
+        Point point = points.get(place);
+        if (point == null) {
+            boolean slowClass = slowClasses.computeIfAbsent(type, _ -> random.nextInt(oneSlowClassIn) == 0);
+            point = new Point();
+            point.stallsLeft = random.nextInt(slowClass ? 6 : oneSlowPointIn) == 0 ? STALLS_PER_POINT : 0;
+            points.put(place, point);
+        }
+        if (point.stallsLeft > 0 && random.nextBoolean()) {
+            point.stallsLeft--;
+            stall();
+        } else if (random.nextInt(oneSwitchIn) == 0) {
+            Thread.yield();
+        }
+    }
+
+    private void stall() {
+        long nanos = random.nextLong(1 + Math.min(leftNanos / STALLS_PER_BUDGET_MIN, 1L << random.nextInt(21, 27)));
+        leftNanos -= nanos;
+        for (Thread each : awaitingChance) {
+            if (random.nextInt(3) == 0) {
+                LockSupport.unpark(each);
+            }
+        }
+        scheduler
+                .trace()
+                .add(() -> "stalls for " + nanos / 1_000 + " us in " + Trace.frames(new Throwable().getStackTrace()));
+        scheduler.pass(nanos);
+        scheduler.trace().add(() -> "goes on");
+    }
+
+    /// Turns stalls and switches at points on or off.
+    public void enable(boolean on) {
+        enabled = on;
+    }
+
+    /// Makes more of the points slow that the seed has not met yet: after a fault, these are the ones that handle it.
+    public void favourNewPoints() {
+        oneSlowPointIn = 8 << random.nextInt(4);
+    }
+
+    /// Waits for a time, or until another thread stalls. What follows then meets that thread in mid-step.
+    public void awaitChance(Duration time) {
+        awaitingChance.add(Thread.currentThread());
+        scheduler.park(time.toNanos());
+        awaitingChance.remove(Thread.currentThread());
+    }
+}

@@ -1,0 +1,187 @@
+package dev.hypha.simulation.scenario;
+
+import dev.hypha.NodeId;
+import dev.hypha.Taint;
+import dev.hypha.core.FencePolicy;
+import dev.hypha.core.Node;
+import dev.hypha.core.NodeOptions;
+import dev.hypha.simulation.engine.Scheduler;
+import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
+import dev.hypha.testkit.internal.mix.Mix;
+import dev.hypha.transport.internal.SimulatedLink;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// Injects faults one after the other, and notes in the journal what each excuses.
+final class Faults {
+    private enum Fault {
+        RESET,
+        HALF_OPEN,
+        HOLD,
+        RENEW,
+        SUSPECT,
+        DECLARE_DEAD,
+        KILL,
+        DRAIN,
+        CUT_OFF,
+        TAINT,
+        FENCE
+    }
+
+    /// Longer than a thread of a node may wait, and shorter than the patience of pings.
+    private static final Duration LONG_HOLD = Duration.ofMillis(1_500);
+
+    private final Scheduler scheduler = Scheduler.current();
+    private final RandomGenerator random;
+    private final Cluster cluster;
+    private final Journal journal;
+
+    Faults(Cluster cluster, Journal journal, RandomGenerator random) {
+        this.cluster = cluster;
+        this.journal = journal;
+        this.random = random;
+    }
+
+    void injectOne() throws InterruptedException {
+        pause();
+        Fault fault = anyOf(List.of(Fault.values()));
+        if (cluster.workersUp().isEmpty()) {
+            return;
+        }
+        NodeProcess victim = anyOf(
+                switch (fault) {
+                    case RESET, HALF_OPEN, HOLD, RENEW, DECLARE_DEAD, KILL -> cluster.up();
+                    default -> cluster.workersUp();
+                });
+        scheduler.trace().add(() -> "FAULT " + fault + " " + victim.name);
+        scheduler.stalls().favourNewPoints();
+        switch (fault) {
+            case RESET ->
+                breakLinks(victim, link -> {
+                    link.breakOff(false);
+                    link.peer().breakOff(false);
+                });
+            case HALF_OPEN -> breakLinks(victim, link -> link.breakOff(random.nextInt(3) == 0));
+            case HOLD -> hold(victim.node.id().name());
+            case RENEW -> victim.transport.links().forEach(SimulatedLink::renew);
+            case SUSPECT -> suspect(victim.node.id());
+            case DECLARE_DEAD -> declareDead(victim.node.id());
+            case KILL -> kill(victim);
+            case DRAIN -> leave(victim, Cluster.PATIENCE);
+            case CUT_OFF -> {
+                journal.troubles.add(Trouble.CUT_OFF);
+                leave(victim, Mix.moment(random));
+            }
+            case TAINT ->
+                ban(
+                        Trouble.TAINT,
+                        victim,
+                        node -> node.taints(List.of(Taint.noExecute("fault"))),
+                        node -> node.taints(List.of()));
+            case FENCE ->
+                ban(Trouble.FENCE, victim, node -> node.fence("a fault", FencePolicy.IDEMPOTENT_ONLY), Node::unfence);
+        }
+    }
+
+    private void breakLinks(NodeProcess victim, Consumer<SimulatedLink> how) {
+        journal.troubles.add(Trouble.BROKEN_CONNECTION);
+        victim.transport.links().forEach(how);
+    }
+
+    private void hold(String node) {
+        boolean isLong = !journal.longHold && random.nextBoolean();
+        Duration time = isLong ? LONG_HOLD : Mix.moment(random);
+        journal.longHold |= isLong;
+        int directions = random.nextInt(3);
+        if (directions != 0) {
+            cluster.network.holdInbound(node, time);
+        }
+        if (directions != 1) {
+            cluster.network.holdOutbound(node, time);
+        }
+        scheduler
+                .trace()
+                .add(() -> "holds " + List.of("outbound", "inbound", "all").get(directions) + " bytes for " + time);
+    }
+
+    private void suspect(NodeId node) {
+        journal.troubles.add(Trouble.CHANGED_WORKERS);
+        cluster.tellOthers(node, peers -> peers.suspect(node));
+    }
+
+    /// Gives a wrong verdict on a node whose connections are in use. Real membership needs silence for that.
+    private void declareDead(NodeId node) throws InterruptedException {
+        journal.troubles.add(Trouble.BROKEN_CONNECTION);
+        if (cluster.shape.realMembership()) {
+            Duration silence = Duration.ofMillis(random.nextInt(1_200, 2_800));
+            journal.longHold = true;
+            cluster.network.holdOutbound(node.name(), silence);
+            Thread.sleep(silence);
+        }
+        cluster.tellOthers(node, peers -> peers.dead(node, "it did not answer in time"));
+        pause();
+        cluster.tellOthers(node, peers -> peers.alive(node));
+    }
+
+    private void kill(NodeProcess victim) throws InterruptedException {
+        NodeId id = victim.node.id();
+        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
+        journal.killed.add(victim.name);
+        victim.kill(random.nextInt(4) == 0);
+        boolean isBack = restartMostly(victim);
+        pause();
+        cluster.tellOthers(
+                id,
+                isBack
+                        ? peers -> peers.restarted(id, victim.node.startedAtMillis())
+                        : peers -> peers.dead(id, "it was killed"));
+    }
+
+    private void leave(NodeProcess victim, Duration timeout) throws InterruptedException {
+        journal.troubles.add(Trouble.CHANGED_WORKERS);
+        long start = System.nanoTime();
+        var _ = victim.leave(timeout);
+        // The pauses between attempts to connect grow, so a node is missed for up to twice as long as it is away.
+        if (cluster.workersUp().isEmpty()
+                && System.nanoTime() - start
+                        > NodeOptions.DEFAULT.placementTimeout().toNanos() / 2) {
+            journal.troubles.add(Trouble.NO_WORKER);
+        }
+        var _ = restartMostly(victim);
+    }
+
+    private boolean restartMostly(NodeProcess gone) throws InterruptedException {
+        Thread.sleep(1); // the time of its start tells a process from its predecessor
+        pause();
+        boolean wasLast = cluster.workersUp().isEmpty();
+        if (gone.name.equals(Cluster.CLIENT) || random.nextInt(wasLast ? 12 : 3) == 0) {
+            scheduler.trace().add(() -> gone.name + " stays away");
+            if (wasLast) {
+                journal.troubles.add(Trouble.NO_WORKER);
+            }
+            return false;
+        }
+        cluster.start(gone.name + "'");
+        return true;
+    }
+
+    private void ban(Trouble kind, NodeProcess victim, Consumer<Node> raise, Consumer<Node> lift) {
+        journal.troubles.add(kind);
+        victim.act(raise);
+        long from = System.nanoTime();
+        pause();
+        journal.bans.add(new Journal.Ban(kind, victim.name, from, System.nanoTime()));
+        scheduler.trace().add(() -> "lifts the " + kind);
+        victim.act(lift);
+    }
+
+    private void pause() {
+        journal.awaitChance(Mix.moment(random));
+    }
+
+    private <T> T anyOf(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.hypha.simulation.scenario;
+
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.simulation.engine.Scheduler;
+import dev.hypha.simulation.engine.Trace;
+import dev.hypha.simulation.standins.Buffers;
+import dev.hypha.testkit.internal.mix.CallEvent;
+import dev.hypha.testkit.internal.mix.Checker;
+import dev.hypha.testkit.internal.mix.Invariant;
+import dev.hypha.testkit.internal.mix.Mix;
+import dev.hypha.testkit.internal.mix.MixCaller;
+import dev.hypha.testkit.internal.mix.MixHost;
+import dev.hypha.testkit.internal.mix.Violation;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.random.RandomGenerator;
+
+/// The story of one seed.
+public final class Scenario implements Callable<Integer> {
+    private static final int CALLS_PER_CALLER_MAX = 11;
+    private static final int FAULTS_MAX = 3;
+
+    private final Scheduler scheduler = Scheduler.current();
+    private final Trace trace = scheduler.trace();
+    private final Journal journal = new Journal();
+    private final SplittableRandom random;
+    private final Mix mix;
+    private final Cluster cluster;
+    private int calls;
+
+    /// Draws the mix and the cluster.
+    public Scenario(long seed) {
+        random = new SplittableRandom(seed).split();
+        mix = Mix.of(seed);
+        cluster = new Cluster(Shape.draw(random), journal);
+    }
+
+    /// Runs the seed, and tells the trace all violations.
+    ///
+    /// @return the number of calls
+    @Override
+    public Integer call() throws InterruptedException {
+        trace.add(mix::toString);
+        trace.add(cluster.shape::toString);
+        MixHost.install(journal);
+        cluster.startAll();
+
+        scheduler.stalls().enable(true);
+        List<Thread> callers = List.of(
+                startCaller(cluster.up().getFirst()), startCaller(cluster.up().getLast()));
+        Faults faults = new Faults(cluster, journal, random.split());
+        for (int left = random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(FAULTS_MAX); left > 0; left--) {
+            faults.injectOne();
+        }
+        awaitRest(callers);
+
+        held().forEach(trace::violated);
+        callers.stream()
+                .filter(Thread::isAlive)
+                .forEach(each ->
+                        trace.violated(Invariant.NO_WAITING, "a caller hangs", Trace.frames(each.getStackTrace())));
+        Checker.check(mix, journal.events, journal.circumstances()).forEach(trace::violated);
+        new TimeChecker(mix, journal, cluster.workersUp()).check();
+        checkBuffers();
+        return (int) journal.events.stream()
+                .filter(each -> each.kind() == CallEvent.Kind.SPAWNED)
+                .count();
+    }
+
+    private Thread startCaller(NodeProcess process) {
+        RandomGenerator own = random.split();
+        return NodeProcess.within(
+                process.name,
+                () -> Thread.startVirtualThread(() -> {
+                    try {
+                        spawnCalls(process, own);
+                    } catch (InterruptedException e) {
+                        trace.threw("a caller", e);
+                    }
+                }));
+    }
+
+    private void spawnCalls(NodeProcess process, RandomGenerator own) throws InterruptedException {
+        MixCaller caller = new MixCaller(process.node);
+        for (int left = 1 + own.nextInt(CALLS_PER_CALLER_MAX); left > 0; left--) {
+            if (own.nextInt(4) == 0) {
+                journal.awaitChance(Mix.moment(own));
+            }
+            var _ = caller.spawn(mix.plan(Integer.toString(++calls)));
+        }
+        if (process.name.equals(Cluster.CLIENT) && process.isUp() && own.nextInt(4) == 0) {
+            var _ = process.leave(Cluster.PATIENCE);
+        }
+    }
+
+    /// Waits until nothing has happened between two looks, and nothing is held. The end of its patience is no failure
+    /// by itself: the checks then say what is left.
+    private void awaitRest(List<Thread> callers) throws InterruptedException {
+        long end = System.nanoTime() + Cluster.PATIENCE.toNanos();
+        int eventsAtRest = -1;
+        for (long millis = 20; System.nanoTime() < end; millis += millis / 3) {
+            Thread.sleep(eventsAtRest < 0 ? millis : 70); // longer than a stall
+            boolean rests = callers.stream().noneMatch(Thread::isAlive)
+                    && journal.noFunctionRuns()
+                    && !cluster.network.holdsBytes()
+                    && held().isEmpty();
+            if (rests && eventsAtRest == journal.events.size()) {
+                break;
+            }
+            eventsAtRest = rests ? journal.events.size() : -1;
+            scheduler.stalls().enable(!rests && millis < 1_000);
+        }
+        scheduler.stalls().enable(false);
+    }
+
+    private List<Violation> held() {
+        return scheduler
+                .thread()
+                .atomically(() -> cluster.up().stream()
+                        .flatMap(each -> Checker.checkHeld(
+                                each.name, NodeBridge.of(each.node).held())
+                                .stream())
+                        .toList());
+    }
+
+    /// An open connection keeps some buffers, so they are counted when all have ended.
+    private void checkBuffers() throws InterruptedException {
+        trace.add(() -> "ends all connections, to count the buffers");
+        cluster.up().forEach(each -> each.transport.unplug(false));
+        Thread.sleep(5);
+        Buffers.unreleased().stream()
+                .filter(each -> !journal.killed.contains(each.process()))
+                .forEach(each -> trace.violated(Invariant.NOTHING_HELD, "buffers", each.toString()));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.hypha.simulation.scenario;
+
+import dev.hypha.simulation.engine.Scheduler;
+import dev.hypha.simulation.engine.Trace;
+import dev.hypha.testkit.internal.mix.CallEvent;
+import dev.hypha.testkit.internal.mix.CallEvent.Kind;
+import dev.hypha.testkit.internal.mix.CallHistory;
+import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
+import dev.hypha.testkit.internal.mix.Feature;
+import dev.hypha.testkit.internal.mix.Invariant;
+import dev.hypha.testkit.internal.mix.Mix;
+import dev.hypha.testkit.internal.mix.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Checks the invariants that need exact times, which only a simulation has.
+final class TimeChecker {
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+    private final Trace trace = Scheduler.current().trace();
+    private final long now = System.nanoTime();
+    private final Journal journal;
+    private final Map<String, CallHistory> calls;
+    private final List<NodeProcess> workers;
+    private final List<Run> runs = new ArrayList<>();
+
+    private record Run(CallHistory call, String process, long from, long to) {}
+
+    TimeChecker(Mix mix, Journal journal, List<NodeProcess> workers) {
+        this.journal = journal;
+        this.calls = CallHistory.of(mix, journal.events);
+        this.workers = workers;
+        for (CallHistory call : calls.values()) {
+            for (CallEvent start : call.all(Kind.STARTED)) {
+                runs.add(new Run(
+                        call,
+                        start.node(),
+                        start.nanos(),
+                        call.end(start).map(CallEvent::nanos).orElse(now)));
+            }
+        }
+    }
+
+    void check() {
+        runs.forEach(this::checkBans);
+        boolean reachable =
+                !journal.longHold && !journal.circumstances().any(Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF);
+        for (CallHistory call : calls.values()) {
+            checkDeadline(call);
+            if (reachable) {
+                checkCancellation(call);
+                checkInterrupt(call);
+            }
+            if (reachable && journal.troubles.isEmpty() && !call.plan().has(Feature.KEYS)) {
+                checkWait(call);
+            }
+        }
+    }
+
+    private void checkBans(Run run) {
+        long spawned = run.call.events().getFirst().nanos();
+        for (Journal.Ban ban : journal.bans) {
+            boolean exempt = run.call.plan().has(ban.kind() == Trouble.FENCE ? Feature.RETRIES : Feature.NON_BLOCKING);
+            if (!exempt && ban.process().equals(run.process) && spawned > ban.fromNanos() && run.from < ban.toNanos()) {
+                trace.violated(run.call.violates(Invariant.ADMISSION, "started in spite of a " + ban.kind()));
+            }
+        }
+    }
+
+    private void checkDeadline(CallHistory call) {
+        for (CallEvent spawn : call.all(Kind.SPAWNED)) {
+            if (call.plan().has(Feature.DEADLINES)
+                    && nanosToOutcome(call, spawn) > call.plan().deadline().toNanos() + SECOND) {
+                trace.violated(call.violates(Invariant.STOPPING, "no outcome a second after its deadline"));
+            }
+        }
+    }
+
+    private void checkCancellation(CallHistory call) {
+        long limit = SECOND + (call.all(Kind.STARTED).isEmpty() ? 0 : Mix.GRACE.toNanos());
+        for (CallEvent cancel : call.all(Kind.CANCELLED)) {
+            if (nanosToOutcome(call, cancel) > limit) {
+                trace.violated(call.violates(Invariant.STOPPING, "no outcome long after cancel"));
+            }
+        }
+    }
+
+    private static long nanosToOutcome(CallHistory call, CallEvent since) {
+        return call.outcomes(since).stream()
+                .mapToLong(each -> each.nanos() - since.nanos())
+                .min()
+                .orElse(0);
+    }
+
+    /// A function that sleeps for seconds must be interrupted once nobody wants it.
+    private void checkInterrupt(CallHistory call) {
+        Plan plan = call.plan();
+        if (!plan.has(Feature.LONG) || plan.has(Feature.KEYS) || plan.has(Feature.DETACHED)) {
+            return;
+        }
+        List<CallEvent> reasons = new ArrayList<>(call.all(Kind.CANCELLED, Kind.FAILED, Kind.FAILED_UNRUN));
+        plan.parent()
+                .map(parent -> calls.get(parent.name()))
+                .ifPresent(parent -> parent.all(Kind.ENDED).stream()
+                        .filter(end -> plan.name().startsWith(end.call() + "/" + end.attempt() + "."))
+                        .forEach(reasons::add));
+        long unwanted = reasons.stream().mapToLong(CallEvent::nanos).min().orElse(now);
+        if (call.all(Kind.STOPPED).isEmpty()
+                && call.all(Kind.ENDED).stream().anyMatch(end -> end.nanos() > unwanted + SECOND)) {
+            trace.violated(call.violates(Invariant.STOPPING, "was not interrupted"));
+        }
+    }
+
+    /// Tries each second in which the call waited, and that begins with its spawn or with the end of a run.
+    private void checkWait(CallHistory call) {
+        long spawned = call.events().getFirst().nanos();
+        long until = call.all(Kind.STARTED, Kind.FAILED, Kind.FAILED_UNRUN).stream()
+                .mapToLong(CallEvent::nanos)
+                .min()
+                .orElse(spawned);
+        if (Stream.concat(Stream.of(spawned), runs.stream().map(Run::to))
+                .anyMatch(from -> from >= spawned && from + SECOND < until && couldRun(call.plan(), from))) {
+            trace.violated(call.violates(Invariant.NO_WAITING, "waited for a second beside a node with room"));
+        }
+    }
+
+    private boolean couldRun(Plan plan, long from) {
+        return workers.stream().anyMatch(worker -> hasRoom(worker, plan, from));
+    }
+
+    private boolean hasRoom(NodeProcess worker, Plan plan, long from) {
+        List<Plan> there = runs.stream()
+                .filter(run -> run.process.equals(worker.name) && run.to > from && run.from < from + SECOND)
+                .map(run -> run.call.plan())
+                .toList();
+        return there.size() < worker.slots && there.stream().noneMatch(other -> competes(plan, other));
+    }
+
+    private static boolean competes(Plan waiting, Plan running) {
+        return (waiting.has(Feature.RESOURCES) && running.has(Feature.RESOURCES))
+                || running.has(Feature.PROCESSORS)
+                || running.has(Feature.COMPUTING);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.hypha.simulation.standins;
+
+import dev.hypha.simulation.engine.Scheduler;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// Platform threads. Their objects are never started: a virtual thread runs their code, and takes itself for them.
+///
+/// So the product's own classes of threads, and all that asks for them, work unchanged.
+public final class Threads {
+    private final Map<Thread, Thread> standIns = new IdentityHashMap<>();
+    private final Map<Thread, Long> ids = new IdentityHashMap<>();
+
+    private Threads() {}
+
+    private static Threads ofSeed() {
+        return Scheduler.current().state(Threads.class, Threads::new);
+    }
+
+    private static Thread real(Thread thread) {
+        return thread.isVirtual() ? thread : ofSeed().standIns.getOrDefault(thread, thread);
+    }
+
+    @Replaces(Thread.class)
+    public static void start(Thread thread) {
+        if (!thread.isVirtual()) {
+            Runnable code = thread;
+            ofSeed().standIns.put(thread, Thread.ofVirtual().unstarted(() -> {
+                Scheduler.current().thread().actAs(thread);
+                code.run();
+            }));
+        }
+        real(thread).start();
+    }
+
+    @Replaces(Thread.Builder.class)
+    public static Thread start(Thread.Builder builder, Runnable task) {
+        Thread thread = builder.unstarted(task);
+        start(thread);
+        return thread;
+    }
+
+    @Replaces(Thread.class)
+    public static Thread currentThread() {
+        return Scheduler.current().thread().visible();
+    }
+
+    @Replaces(Thread.class)
+    public static void interrupt(Thread thread) {
+        real(thread).interrupt();
+    }
+
+    @Replaces(Thread.class)
+    public static boolean isInterrupted(Thread thread) {
+        return real(thread).isInterrupted();
+    }
+
+    @Replaces(Thread.class)
+    public static boolean isAlive(Thread thread) {
+        return real(thread).isAlive();
+    }
+
+    @Replaces(Thread.class)
+    public static void join(Thread thread) throws InterruptedException {
+        real(thread).join();
+    }
+
+    @Replaces(Thread.class)
+    public static Thread.State getState(Thread thread) {
+        return Scheduler.current().isBusy(real(thread))
+                ? Thread.State.RUNNABLE
+                : real(thread).getState();
+    }
+
+    @Replaces(Thread.class)
+    public static long threadId(Thread thread) {
+        Map<Thread, Long> ids = ofSeed().ids;
+        return ids.computeIfAbsent(thread, _ -> (1L << 40) + ids.size()); // no real thread has such an id
+    }
+
+    @Replaces(Thread.class)
+    public static void onSpinWait() {
+        Scheduler.current().pass(20_000);
+    }
+
+    @Replaces(LockSupport.class)
+    public static void unpark(@Nullable Thread thread) {
+        if (thread != null) {
+            LockSupport.unpark(real(thread));
+        }
+    }
+}
