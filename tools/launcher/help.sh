@@ -243,9 +243,10 @@ Usage: ./hypha soak [OPTIONS]
        ./hypha soak --for DURATION [--seed N] [--nodes N]
 
 Puts a cluster under constant load and disturbs it in each round: kill, pause, drain, restart, partition, a
-one-way cut, a reset. After each round it checks: accepted = succeeded + failed + lost; no idempotent call
-failed; no attempt started twice; no call ran that was reported as not run. Exits with 1 at the first error, and
-prints the calls concerned and how to run that round again.
+one-way cut, a reset. Each round also loads a small new cluster, whose client closes. Then it checks:
+accepted = succeeded + failed + lost; each failure has a cause; no attempt started twice; no call ran that was
+reported as not run; no node still holds anything for a call. Exits with 1 at the first error, and prints the
+calls concerned and how to run that round again.
 
   --rounds N        the number of rounds (default 100)
   --first-round N   the first round (default 1)

@@ -122,6 +122,7 @@ start() {
         peers+=("--peer=tcp://$(address "$j"):$PORT")
     done
     [[ -z $skew ]] || environment=("LD_PRELOAD=$(faketime)" "FAKETIME=$skew" FAKETIME_DONT_FAKE_MONOTONIC=1)
+    environment+=("MIX_EVENTS=$LAB_RUN/ledger" HYPHA_RESOURCES=db=1) # for the functions of the load
     rm -f "$LAB_RUN/$i.exit" "$LAB_RUN/$i.pid"
     (
         # not by a function, so that the process is the worker itself

@@ -6,6 +6,8 @@ import dev.hypha.ClusterNode;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.testkit.internal.Trial;
+import dev.hypha.testkit.internal.mix.EventFiles;
+import dev.hypha.testkit.soak.Books;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +63,8 @@ final class Pods implements AutoCloseable {
                     Programs.builder(words).redirectOutput(root.resolve("log").toFile());
             workload.environment(name, address)
                     .forEach((key, value) -> builder.environment().put(key, Volumes.below(root, value)));
+            builder.environment()
+                    .put(EventFiles.VARIABLE, Books.eventsIn(folder).toString());
             builder.environment().merge("HYPHA_DISCOVERY", "&" + dns.option(), String::concat);
             if (!Trial.FULL) {
                 builder.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");

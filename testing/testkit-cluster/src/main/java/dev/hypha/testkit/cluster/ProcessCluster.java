@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// A cluster whose workers are processes on this machine, named `node-1` and so on, and whose client is in this JVM.
 ///
@@ -29,6 +30,7 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
 
     private final FaultyNetwork network;
     private final Path directory;
+    private final Function<String, Map<String, String>> variables;
     private final List<String> workers = new ArrayList<>();
     private final Map<String, TestWorkerProcess> processes = new ConcurrentHashMap<>();
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
@@ -40,6 +42,16 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
     /// @param nodes the number of workers, at least 1
     /// @param seed the seed of the random faults
     public ProcessCluster(int nodes, long seed) {
+        this(nodes, seed, _ -> Map.of());
+    }
+
+    /// Starts a cluster whose workers are configured by environment variables, such as `HYPHA_RESOURCES`.
+    ///
+    /// @param nodes the number of workers
+    /// @param seed the seed of the random faults
+    /// @param variables gives those of a worker by its name, at each start
+    public ProcessCluster(int nodes, long seed, Function<String, Map<String, String>> variables) {
+        this.variables = variables;
         if (nodes < 1) {
             throw new IllegalArgumentException("a cluster has at least 1 node, was " + nodes);
         }
@@ -73,7 +85,10 @@ public final class ProcessCluster implements AutoCloseable, FaultyNodes {
     private void launch(String name) {
         try {
             Routes.write(routes(name), network.routes(name, workers));
-            processes.put(name, TestWorkerProcess.start(name, network.waysFrom(name, workers), routes(name)));
+            processes.put(
+                    name,
+                    TestWorkerProcess.start(
+                            name, network.waysFrom(name, workers), routes(name), variables.apply(name)));
         } catch (IOException e) {
             throw new UncheckedIOException("there can be no process for " + name, e);
         }

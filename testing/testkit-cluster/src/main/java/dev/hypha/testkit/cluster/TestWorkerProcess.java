@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,8 @@ final class TestWorkerProcess {
     /// Starts a worker without waiting for it.
     ///
     /// @param routes the file for [Routes]
-    static TestWorkerProcess start(String name, List<Endpoint> peers, Path routes) throws IOException {
+    static TestWorkerProcess start(String name, List<Endpoint> peers, Path routes, Map<String, String> variables)
+            throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of("--cluster=test", "--name=" + name, "--listen=tcp://127.0.0.1:0"));
         peers.forEach(peer -> arguments.add("--peer=" + peer));
@@ -40,6 +42,7 @@ final class TestWorkerProcess {
                 .builder()
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("HYPHA_")); // those are for other nodes
+        builder.environment().putAll(variables);
         TestWorkerProcess worker = new TestWorkerProcess(builder.start());
         Thread unusedAsItEndsWithTheProcess =
                 Thread.ofVirtual().name("output of " + name).start(worker::listen);

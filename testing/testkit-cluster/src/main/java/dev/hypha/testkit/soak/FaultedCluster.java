@@ -6,6 +6,8 @@ import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.Faults;
 import dev.hypha.testkit.cluster.ProcessCluster;
 import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.internal.mix.EventFiles;
+import dev.hypha.testkit.internal.mix.Mix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,8 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /// A cluster in which [Faults] cause the faults.
@@ -24,7 +27,8 @@ final class FaultedCluster implements SoakCluster {
     private final Supplier<? extends DistributedRuntime> client;
     private final List<String> workers;
     private final Faults faults;
-    private final ExecutionLog ledger;
+    private final Ledger ledger;
+    private final Leaks leaks;
     private final Runnable awaitConnected;
     private final Runnable close;
     private final Set<String> dead = new HashSet<>();
@@ -33,25 +37,53 @@ final class FaultedCluster implements SoakCluster {
             Supplier<? extends DistributedRuntime> client,
             List<String> workers,
             Faults faults,
-            ExecutionLog ledger,
+            Ledger ledger,
+            Leaks leaks,
             Runnable awaitConnected,
             Runnable close) {
         this.client = client;
         this.workers = workers;
         this.faults = faults;
         this.ledger = ledger;
+        this.leaks = leaks;
         this.awaitConnected = awaitConnected;
         this.close = close;
     }
 
     /// Creates a cluster with nodes in this JVM. It is fast and leaves nothing behind.
-    static FaultedCluster inProcess(int nodes, long seed, ClusterSetup setup) {
-        TestCluster cluster = TestCluster.start(nodes, ClusterTransport.TCP, seed, setup);
+    static FaultedCluster inProcess(int nodes, long seed) {
+        TestCluster cluster = start(
+                nodes,
+                seed,
+                (name, node) -> node.options(
+                        SmallCluster.PATIENT.withCancelGrace(Mix.GRACE).withConcurrency(slots(seed, name))));
+        return of(cluster, () -> Leaks.of(cluster.client(), cluster.runtimes()));
+    }
+
+    /// Creates such a cluster for a program that gives it other work too.
+    static FaultedCluster shared(int nodes, long seed, ClusterSetup setup) {
+        return of(start(nodes, seed, setup), Leaks.UNCHECKED);
+    }
+
+    private static TestCluster start(int nodes, long seed, ClusterSetup setup) {
+        return TestCluster.start(nodes, ClusterTransport.TCP, seed, (name, node) -> {
+            node.resource(Mix.RESOURCE, 1);
+            setup.configure(name, node);
+        });
+    }
+
+    /// So few that faults also meet calls that wait.
+    private static int slots(long seed, String node) {
+        return 1 << new SplittableRandom(seed * 31 + node.hashCode()).nextInt(5);
+    }
+
+    private static FaultedCluster of(TestCluster cluster, Leaks leaks) {
         return new FaultedCluster(
                 cluster::client,
                 cluster.workers(),
                 cluster.faults(),
-                ExecutionLog.inMemory(UUID.randomUUID().toString()),
+                Ledger.inMemory(),
+                leaks,
                 cluster::awaitConnected,
                 cluster::close);
     }
@@ -59,10 +91,29 @@ final class FaultedCluster implements SoakCluster {
     /// Creates a cluster with worker processes, which really die and hang. Their log is deleted at the end.
     static FaultedCluster ofProcesses(int nodes, long seed) throws IOException {
         Path directory = Files.createTempDirectory("hypha-soak");
-        ExecutionLog ledger = ExecutionLog.inFiles(directory);
-        ProcessCluster cluster = new ProcessCluster(nodes, seed);
+
+        ProcessCluster cluster = new ProcessCluster(
+                nodes,
+                seed,
+                name -> Map.of(
+                        EventFiles.VARIABLE,
+                        directory.toString(),
+                        "HYPHA_RESOURCES",
+                        Mix.RESOURCE + "=1",
+                        "HYPHA_CONCURRENCY",
+                        Integer.toString(slots(seed, name)),
+                        "HYPHA_CANCEL_GRACE",
+                        Mix.GRACE.toMillis() + "ms",
+                        "HYPHA_DRAIN_TIMEOUT",
+                        DRAIN_MAX.toMillis() + "ms"));
         return new FaultedCluster(
-                cluster::client, cluster.workers(), cluster.faults(), ledger, cluster::awaitConnected, () -> {
+                cluster::client,
+                cluster.workers(),
+                cluster.faults(),
+                Ledger.inFiles(directory),
+                () -> Leaks.ofProcesses(cluster.client(), cluster.workers()),
+                cluster::awaitConnected,
+                () -> {
                     cluster.close();
                     delete(directory);
                 });
@@ -90,7 +141,12 @@ final class FaultedCluster implements SoakCluster {
     }
 
     @Override
-    public ExecutionLog ledger() {
+    public Leaks leaks() {
+        return leaks;
+    }
+
+    @Override
+    public Ledger ledger() {
         return ledger;
     }
 
@@ -136,6 +192,7 @@ final class FaultedCluster implements SoakCluster {
 
     @Override
     public void close() {
+        ledger.close();
         close.run();
     }
 }

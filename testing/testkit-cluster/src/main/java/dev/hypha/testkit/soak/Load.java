@@ -1,92 +1,107 @@
 package dev.hypha.testkit.soak;
 
-import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
+import dev.hypha.ThrowableData;
+import dev.hypha.testkit.internal.mix.Feature;
+import dev.hypha.testkit.internal.mix.Mix;
+import dev.hypha.testkit.internal.mix.MixCaller;
+import dev.hypha.testkit.internal.mix.Plan;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
 
-/// Spawns calls of all kinds until it is stopped. The number of simultaneous calls is limited.
+/// Spawns the calls of a mix from one node until it is stopped. They come in bursts, so that queues fill and empty.
 final class Load {
     private static final int UNFINISHED_MAX = 48;
-    private static final int MILLIS_MAX = 20;
-    private static final Duration OUTCOME_MAX = Duration.ofSeconds(90);
+    private static final int BURST_MAX = 16;
 
-    private final DistributedRuntime runtime;
-    private final String ledger;
-    private final SplittableRandom random;
-    private final List<Spawned> spawned = new ArrayList<>();
-    private final Thread thread;
-    private volatile boolean stopped;
+    /// The time for which a call counts as unfinished after its end. It limits the rate, and so the cost of a round.
+    private static final Duration PAUSE = Duration.ofMillis(60);
 
-    private Load(DistributedRuntime runtime, String ledger, long seed) {
-        this.runtime = runtime;
-        this.ledger = ledger;
-        this.random = new SplittableRandom(seed);
-        this.thread = Thread.ofVirtual().name("load").unstarted(this::spawnAll);
+    /// The same for calls that use a processor, or whose end the caller does not see.
+    private static final Duration LONG_PAUSE = Duration.ofMillis(600);
+
+    private final MixCaller caller;
+    private final String node;
+    private final Mix mix;
+    private final Semaphore room = new Semaphore(UNFINISHED_MAX);
+    private final Phaser spawning = new Phaser(1);
+    private final Queue<String> errors = new ConcurrentLinkedQueue<>();
+    private final Thread thread = Thread.ofVirtual().name("load").unstarted(this::spawnAll);
+
+    private Load(DistributedRuntime runtime, Mix mix) {
+        this.caller = new MixCaller(runtime);
+        this.node = runtime.self().id().name();
+        this.mix = mix;
     }
 
-    private record Spawned(JoinHandle<Long> handle, boolean idempotent, long expected) {}
-
-    /// Starts the load.
-    ///
-    /// @param seed determines the calls
-    static Load start(DistributedRuntime runtime, String ledger, long seed) {
-        Load load = new Load(runtime, ledger, seed);
+    /// Starts the load. Each node may have one for a mix.
+    static Load start(DistributedRuntime runtime, Mix mix) {
+        Load load = new Load(runtime, mix);
         load.thread.start();
         return load;
     }
 
     private void spawnAll() {
-        Semaphore room = new Semaphore(UNFINISHED_MAX);
+        RandomGenerator random = new SplittableRandom(mix.seed());
         try {
-            while (!stopped) {
-                room.acquire();
-                long value = random.nextInt(1_000_000);
-                boolean idempotent = random.nextBoolean();
-                Call<Long> call = call(idempotent, random.nextInt(4) == 0, 1 + random.nextInt(MILLIS_MAX), value);
-                JoinHandle<Long> handle = runtime.spawn(call.retrying(SoakFunctions.PERSISTENT));
-                spawned.add(new Spawned(handle, idempotent, value));
-                var unusedStage = handle.asStage().whenComplete((result, failure) -> room.release());
+            for (int number = 1; ; ) {
+                int burst = 1 + random.nextInt(BURST_MAX);
+                room.acquire(burst);
+                spawning.bulkRegister(burst);
+                for (int i = 0; i < burst; i++) {
+                    Plan plan = mix.plan(node + ":" + number++);
+                    Thread.startVirtualThread(() -> follow(plan)); // a scope blocks its thread
+                }
+                Thread.sleep(burst);
             }
+        } catch (InterruptedException stopped) {
+            spawning.arrive();
+        }
+    }
+
+    private void follow(Plan plan) {
+        try {
+            for (JoinHandle<?> each : spawn(plan)) {
+                var _ = each.outcome();
+            }
+            Thread.sleep(plan.has(Feature.COMPUTING) || plan.has(Feature.DETACHED) ? LONG_PAUSE : PAUSE);
+            room.release();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            errors.add("the caller of " + plan.name() + " was interrupted");
         }
     }
 
-    private Call<Long> call(boolean idempotent, boolean tree, int millis, long value) {
-        if (tree) {
-            return idempotent
-                    ? SoakFunctionsCalls.treeAgain(ledger, millis, value)
-                    : SoakFunctionsCalls.treeOnce(ledger, millis, value);
+    private List<JoinHandle<?>> spawn(Plan plan) throws InterruptedException {
+        try {
+            return caller.spawn(plan);
+        } catch (RuntimeException | Error e) {
+            errors.add(
+                    "spawning " + plan.name() + " threw " + ThrowableData.of(e).stackTrace());
+            return List.of();
+        } finally {
+            spawning.arriveAndDeregister();
         }
-        return idempotent
-                ? SoakFunctionsCalls.again(ledger, millis, value)
-                : SoakFunctionsCalls.once(ledger, millis, value);
     }
 
-    /// Stops spawning calls and waits for all outcomes.
+    /// Stops spawning, but does not wait for outcomes.
     ///
-    /// @return a line for each call
-    List<CallAudit.Line> stop() throws InterruptedException {
-        stopped = true;
-        boolean unusedAsItIsInterruptedThen = thread.join(OUTCOME_MAX);
+    /// @return a line for each thing that went wrong at the caller
+    List<String> stop() throws InterruptedException {
         thread.interrupt();
-        thread.join();
-        long begun = System.nanoTime();
-        List<CallAudit.Line> lines = new ArrayList<>();
-        for (Spawned each : spawned) {
-            Duration remains = OUTCOME_MAX.minusNanos(System.nanoTime() - begun);
-            lines.add(new CallAudit.Line(
-                    each.handle.id().toString(),
-                    each.handle.call().function().name(),
-                    each.idempotent,
-                    each.expected,
-                    each.handle.outcome(remains)));
+        try {
+            spawning.awaitAdvanceInterruptibly(0, Ledger.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            errors.add(spawning.getUnarrivedParties() + " spawns or scopes of " + node + " do not return");
         }
-        return lines;
+        return List.copyOf(errors);
     }
 }

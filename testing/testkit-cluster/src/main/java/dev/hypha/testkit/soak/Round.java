@@ -1,8 +1,11 @@
 package dev.hypha.testkit.soak;
 
+import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// The fault of one round. It depends only on the seed and the round's number.
@@ -28,10 +31,18 @@ record Round(Fault fault, List<String> victims, int beforeMillis, int lastsMilli
         RESET
     }
 
+    /// What any round may bring, also a drain: on a busy machine, nodes with short timeouts give each other up.
+    static final Set<Trouble> TROUBLES = Set.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS);
+
+    /// The seed of all that is drawn in a round.
+    static long seedOf(long seed, int number) {
+        return seed * 1_000_003 + number;
+    }
+
     /// Plans a round. One in four pauses or cuts lasts until the affected connections are closed.
     static Round of(long seed, int number, List<String> workers) {
         // unlike Random, it gives different first numbers for similar seeds
-        SplittableRandom random = new SplittableRandom(seed * 1_000_003 + number);
+        SplittableRandom random = new SplittableRandom(seedOf(seed, number));
         Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
         List<String> shuffled = new ArrayList<>(workers);
         Collections.shuffle(shuffled, random);
@@ -39,6 +50,11 @@ record Round(Fault fault, List<String> victims, int beforeMillis, int lastsMilli
         int before = random.nextInt(BEFORE_MILLIS_MAX);
         int lasts = random.nextInt(4) == 0 ? LONG_MILLIS : random.nextInt(SHORT_MILLIS_MAX);
         return new Round(fault, List.copyOf(shuffled.subList(0, victims)), before, lasts);
+    }
+
+    /// The nodes that end in this round.
+    Set<String> gone() {
+        return EnumSet.of(Fault.KILL, Fault.RESTART, Fault.DRAIN).contains(fault) ? Set.copyOf(victims) : Set.of();
     }
 
     /// Causes the fault, and lets the cluster recover.

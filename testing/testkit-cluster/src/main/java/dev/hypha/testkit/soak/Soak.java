@@ -1,6 +1,5 @@
 package dev.hypha.testkit.soak;
 
-import dev.hypha.testkit.cluster.ClusterSetup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -19,9 +18,10 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Puts a cluster under constant load and causes a fault in each round: kill, pause, drain, restart,"
-                    + " partition, a one-way cut, a reset. After each round these conditions are checked:",
-            "accepted = succeeded + failed + lost; no idempotent call failed; no attempt started twice; no call ran"
-                    + " that was reported as not run.",
+                    + " partition, a one-way cut, a reset. Each round also loads a small new cluster, whose client closes."
+                    + " Then these conditions are checked:",
+            "accepted = succeeded + failed + lost; each failure has a cause; no attempt started twice; no call ran"
+                    + " that was reported as not run; no node still holds anything for a call.",
             "",
             "Exits with 0 if they hold in all rounds. Otherwise prints the affected calls and exits with 1."
         })
@@ -77,12 +77,11 @@ public final class Soak implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("seed " + seed + ", " + nodes + (inProcess ? " nodes in this JVM" : " worker processes"));
         long begun = System.nanoTime();
-        SoakCluster cluster = inProcess
-                ? FaultedCluster.inProcess(nodes, seed, new ClusterSetup.None())
-                : FaultedCluster.ofProcesses(nodes, seed);
+        SoakCluster cluster =
+                inProcess ? FaultedCluster.inProcess(nodes, seed) : FaultedCluster.ofProcesses(nodes, seed);
         try (SoakRounds soak = new SoakRounds(cluster, seed, cluster.workers())) {
             for (int number = first; number < first + rounds; number++) {
-                List<String> wrong = soak.run(number);
+                List<String> wrong = soak.runBothParts(number);
                 if (!wrong.isEmpty()) {
                     out.println("round " + number + ", " + soak.describe(number) + ": " + wrong.size()
                             + " imbalances; the first:");

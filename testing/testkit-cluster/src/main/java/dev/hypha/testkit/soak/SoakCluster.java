@@ -11,8 +11,10 @@ interface SoakCluster extends AutoCloseable {
     /// The names of the workers.
     List<String> workers();
 
-    /// The log in which functions record their executions.
-    ExecutionLog ledger();
+    /// Where the events of its calls arrive.
+    Ledger ledger();
+
+    Leaks leaks();
 
     void kill(String node);
 

@@ -1,75 +1,31 @@
 package dev.hypha.testkit.soak;
 
-import dev.hypha.Call;
-import dev.hypha.JoinHandle;
-import dev.hypha.Outcome;
-import dev.hypha.Outcome.Success;
-import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/// The functions of the load. Each writes to the log when it starts and when it ends. They take some time, so that
-/// faults occur while they are running.
+/// Tells what the node of a worker process holds. That takes two calls, because a call would count itself.
 final class SoakFunctions {
-    /// More attempts than there are faults in a round, so that a failed idempotent call means an error in the
-    /// runtime.
-    static final RetryPolicy PERSISTENT = new RetryPolicy(100, Duration.ofMillis(10), Duration.ofMillis(200));
+    /// If a call takes longer to end, the reading shows it, and the soak asks again.
+    static final Duration DELAY = Duration.ofMillis(20);
+
+    private static volatile CompletableFuture<Map<String, Long>> reading = new CompletableFuture<>();
 
     private SoakFunctions() {}
 
     @DistributedFunction
-    static long once(String ledger, int millis, long value) throws InterruptedException {
-        return recorded(ledger, true, millis, value);
+    static void readSoon() {
+        reading = CompletableFuture.supplyAsync(
+                NodeBridge.of(TaskContext.current().runtime())::held,
+                CompletableFuture.delayedExecutor(DELAY.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    @DistributedFunction(idempotent = true)
-    static long again(String ledger, int millis, long value) throws InterruptedException {
-        return recorded(ledger, false, millis, value);
-    }
-
-    private static long recorded(String ledger, boolean once, int millis, long value) throws InterruptedException {
-        ExecutionLog.write(ledger, "start", once);
-        Thread.sleep(millis);
-        ExecutionLog.write(ledger, "end", once);
-        return value;
-    }
-
-    /// A tree of calls that may all be repeated. Returns the sum of its leaves.
-    @DistributedFunction(idempotent = true)
-    static long treeAgain(String ledger, int millis, long value) throws InterruptedException {
-        ExecutionLog.write(ledger, "start", false);
-        List<JoinHandle<Long>> leaves = new ArrayList<>();
-        for (long part : parts(value)) {
-            leaves.add(TaskContext.current()
-                    .runtime()
-                    .spawn(SoakFunctionsCalls.again(ledger, millis, part).retrying(PERSISTENT)));
-        }
-        long sum = 0;
-        for (JoinHandle<Long> leaf : leaves) {
-            sum += leaf.join();
-        }
-        ExecutionLog.write(ledger, "end", false);
-        return sum;
-    }
-
-    /// A tree of calls that must not run twice. Leaves may be lost; their values are then added here.
     @DistributedFunction
-    static long treeOnce(String ledger, int millis, long value) throws InterruptedException {
-        ExecutionLog.write(ledger, "start", true);
-        long sum = 0;
-        for (long part : parts(value)) {
-            Call<Long> leaf = SoakFunctionsCalls.once(ledger, millis, part).retrying(PERSISTENT);
-            Outcome<Long> outcome = TaskContext.current().runtime().spawn(leaf).outcome();
-            sum += outcome instanceof Success<Long>(Long got) ? got : part;
-        }
-        ExecutionLog.write(ledger, "end", true);
-        return sum;
-    }
-
-    private static long[] parts(long value) {
-        return new long[] {value / 3, value / 3, value - 2 * (value / 3)};
+    static Map<String, Long> lastReading() {
+        return reading.getNow(Map.of("unfinished readings", 1L));
     }
 }

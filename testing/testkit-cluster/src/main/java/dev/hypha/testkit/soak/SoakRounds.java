@@ -1,8 +1,10 @@
 package dev.hypha.testkit.soak;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.ThrowableData;
 import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.TestCluster;
+import dev.hypha.testkit.internal.mix.Mix;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,7 +16,7 @@ public final class SoakRounds implements AutoCloseable {
     private final SoakCluster cluster;
     private final long seed;
     private final List<String> victims;
-    private final CallAudit audit = new CallAudit();
+
     private final Map<Round.Fault, Integer> done = new EnumMap<>(Round.Fault.class);
 
     SoakRounds(SoakCluster cluster, long seed, List<String> victims) {
@@ -25,7 +27,7 @@ public final class SoakRounds implements AutoCloseable {
 
     /// Starts nodes in this JVM. The first worker gets no faults, so that it shows what a node gathers in a long life.
     public static SoakRounds inProcess(int nodes, long seed, ClusterSetup setup) {
-        SoakCluster cluster = FaultedCluster.inProcess(nodes, seed, setup);
+        SoakCluster cluster = FaultedCluster.shared(nodes, seed, setup);
         return new SoakRounds(cluster, seed, cluster.workers().subList(1, nodes));
     }
 
@@ -45,16 +47,28 @@ public final class SoakRounds implements AutoCloseable {
     public List<String> run(int number) throws IOException, InterruptedException {
         Round round = Round.of(seed, number, victims);
         List<String> wrong = new ArrayList<>();
-        Load load = Load.start(cluster.client(), cluster.ledger().name(), seed + number);
+        Mix mix = cluster.ledger().open(Round.seedOf(seed, number));
+        Load load = Load.start(cluster.client(), mix);
         try {
             round.run(cluster, TestCluster.CLIENT);
         } catch (AssertionError | IllegalStateException e) {
             wrong.add("the cluster does not recover: " + e.getMessage());
+        } finally {
+            wrong.addAll(load.stop());
         }
-        List<CallAudit.Line> lines = load.stop();
-        wrong.addAll(audit.balance(lines, cluster.ledger().take()));
+        wrong.addAll(cluster.ledger().balance(mix, Round.TROUBLES, round.gone(), cluster.leaks()));
         done.merge(round.fault(), 1, Integer::sum);
         return wrong;
+    }
+
+    /// Runs a round, and then its [SmallCluster].
+    List<String> runBothParts(int number) throws IOException, InterruptedException {
+        try {
+            List<String> wrong = run(number);
+            return wrong.isEmpty() ? SmallCluster.run(Round.seedOf(seed, number), cluster.ledger()) : wrong;
+        } catch (AssertionError | RuntimeException e) {
+            return List.of("the round has thrown " + ThrowableData.of(e).stackTrace());
+        }
     }
 
     /// The number of faults of each kind so far.
@@ -64,7 +78,7 @@ public final class SoakRounds implements AutoCloseable {
 
     /// The numbers of calls so far, by their outcomes.
     public String calls() {
-        return audit.toString();
+        return cluster.ledger().counts().toString();
     }
 
     @Override

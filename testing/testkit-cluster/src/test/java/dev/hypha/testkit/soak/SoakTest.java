@@ -28,7 +28,7 @@ class SoakTest {
 
     /// With the usual seed these rounds have all kinds of faults.
     @Test
-    @Tag("long")
+    @Tag("large")
     void fifteenRoundsBalance() {
         String seed = System.getProperty("hypha.test.seed", "1");
         assertEquals(
@@ -56,7 +56,7 @@ class SoakTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("process")
     void processesBalanceToo() {
         assertEquals(0, run("--rounds", "4", "--nodes", "3", "--seed", "2"), printed::toString);
         assertTrue(printed.toString().contains("balanced: 4 rounds"), printed::toString);

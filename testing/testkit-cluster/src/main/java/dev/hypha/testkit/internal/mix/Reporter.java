@@ -1,19 +1,24 @@
 package dev.hypha.testkit.internal.mix;
 
 import dev.hypha.TaskId;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the [MixHost] the events of one caller or run.
 record Reporter(Plan plan, String node, String task, int attempt) {
-    private static volatile @Nullable MixHost host;
+    private static volatile @Nullable MixHost host = Optional.ofNullable(System.getenv(EventFiles.VARIABLE))
+            .map(folder -> new EventFiles(Path.of(folder)))
+            .orElse(null);
 
     static void install(MixHost installed) {
         host = installed;
     }
 
     static MixHost host() {
-        return Objects.requireNonNull(host, "this JVM has no host of the mix; call MixHost.install first");
+        return Objects.requireNonNull(
+                host, "this JVM has no host of the mix; call MixHost.install first, or set " + EventFiles.VARIABLE);
     }
 
     Reporter of(TaskId id) {
