@@ -35,6 +35,9 @@ public final class CallFailedException extends RuntimeException {
                 || (failure instanceof Failure.Threw && isRetried(call));
         if (failure instanceof Failure.Threw threw) {
             initCause(new RemoteCause(threw.thrown()));
+        } else if (failure instanceof Failure.TimedOut late
+                && late.lastFailure().orElse(late) instanceof Failure.Threw threw) {
+            addSuppressed(new RemoteCause(threw.thrown())); // not the cause, by which retry rules would judge a parent
         }
     }
 

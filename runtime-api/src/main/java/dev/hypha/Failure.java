@@ -2,6 +2,7 @@ package dev.hypha;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Why a call has no result, as data.
 ///
@@ -51,12 +52,30 @@ public sealed interface Failure {
     record TimedOut(Phase phase, Duration timeout) implements Failure {
         /// What a call can be doing when its deadline passes.
         public enum Phase {
-            /// It had not reached a node: it waited for a connection, for credit, or between attempts.
+            /// It had not reached a node: it waited for a connection, for credit, or after a refusal.
             PLACING,
             /// It waited in a node's queue; it was not run.
             QUEUED,
-            /// It was running, or may have been.
+            /// It was running, or may have been, in this attempt or an earlier one.
             RUNNING
+        }
+
+        /// The failure of a call whose deadline has passed while it was retried.
+        ///
+        /// @param lastFailure how the last attempt before the deadline has ended
+        /// @param timeout the time that the call had
+        /// @return a failure of the phase `RUNNING`
+        public static TimedOut after(Failure lastFailure, Duration timeout) {
+            TimedOut timedOut = new TimedOut(Phase.RUNNING, timeout);
+            EarlierFailures.put(timedOut, lastFailure);
+            return timedOut;
+        }
+
+        /// Why the call was being retried. Only the node that has spawned it knows this, and `equals` ignores it.
+        ///
+        /// @return the failure of the last attempt that ended before the deadline, if one may have run
+        public Optional<Failure> lastFailure() {
+            return EarlierFailures.of(this);
         }
 
         @Override
@@ -69,7 +88,11 @@ public sealed interface Failure {
             return switch (phase) {
                 case PLACING -> "not placed on a node within " + timeout + "; the call did not run";
                 case QUEUED -> "still queued on its node after " + timeout + "; the call did not run";
-                case RUNNING -> "still running after " + timeout + "; the callee was asked to stop";
+                case RUNNING ->
+                    lastFailure()
+                            .map(it -> "no result within " + timeout + "; it was being retried after this failure: "
+                                    + it.message())
+                            .orElse("still running after " + timeout + "; the callee was asked to stop");
             };
         }
 

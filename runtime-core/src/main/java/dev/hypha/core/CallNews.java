@@ -16,7 +16,8 @@ final class CallNews {
 
     /// Adds a call that has new progress or a new checkpoint.
     void add(RemoteExecution execution) {
-        if ((execution.setBits(Lifecycle.HAS_NEWS) & Lifecycle.HAS_NEWS) == 0) {
+        if (!execution.hasNews) { // two threads may both add it, which does no harm
+            execution.hasNews = true;
             changed.add(execution);
         }
     }
@@ -25,14 +26,14 @@ final class CallNews {
     void tell(IdRing<RemoteExecution> all) {
         for (int left = changed.size(); left > 0; left--) {
             RemoteExecution each = changed.remove();
-            each.clearBits(Lifecycle.HAS_NEWS); // first, so that later news add it again
+            each.hasNews = false; // first, so that later news add it again
             each.tellNews();
         }
         placesDue += PLACES_PER_TICK;
         if (placesDue >= all.capacity()) {
             placesDue = 0;
             boolean unusedAll = all.look(each -> {
-                each.tellRunning();
+                StartConsent.tellRunning(each);
                 return true;
             });
         }

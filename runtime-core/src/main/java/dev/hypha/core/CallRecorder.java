@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// Records calls in the JDK's flight recorder while a recording wants them. Otherwise it costs nothing, because the
 /// JIT compiler removes the check.
 final class CallRecorder {
+    /// The name of the outcome in recordings if the outcome was reported before the function returned.
+    static final String ABANDONED = "abandoned";
+
+    static final String THREW = "threw";
+
     /// False on images of the JDK that are linked without the flight recorder.
     private static final boolean PRESENT =
             ModuleLayer.boot().findModule("jdk.jfr").isPresent();
@@ -40,7 +45,7 @@ final class CallRecorder {
                             "the flight recording has only slow calls, as dev.hypha.SlowCall; for all calls, start it with +dev.hypha.Call#enabled=true");
         }
         slow.begin();
-        String outcome = execution.runFunction();
+        String outcome = Invocation.runFunction(execution);
         slow.end();
         if (isWanted) {
             event.end();

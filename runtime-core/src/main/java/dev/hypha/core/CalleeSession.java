@@ -20,11 +20,13 @@ import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.IncomingFrame;
+import dev.hypha.transport.internal.ManagedConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,8 @@ final class CalleeSession implements FrameHandler {
 
     private final NodeParts node;
     private final Connection connection;
+    private final ManagedConnection managed;
+    private final Backlogs backlogs;
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
     private final SentFailures sentFailures = new SentFailures();
@@ -54,6 +58,9 @@ final class CalleeSession implements FrameHandler {
     private final Set<Map<String, Long>> waited = ConcurrentHashMap.newKeySet();
 
     private final boolean takesOffers;
+
+    /// The calls by the numbers of their tasks, once the caller has begun to send them again.
+    private volatile Map<Long, RemoteExecution> copies = Map.of();
     /// Why the caller avoids this node, by function.
     private volatile Map<String, String> avoided = Map.of();
 
@@ -61,6 +68,8 @@ final class CalleeSession implements FrameHandler {
         this.node = node;
         this.connection = connection;
         CallersTable callers = new CallersTable(connection.peer().identity());
+        this.managed = ManagedConnection.of(connection);
+        this.backlogs = new Backlogs(connection, callers.direct());
         this.inlets = new ChannelInlets(node.channels(), connection, callers);
         this.orphans = new OrphanedCalls(node, connection.peer());
         this.incoming = new IncomingCalls(this, callers, executions);
@@ -69,6 +78,10 @@ final class CalleeSession implements FrameHandler {
 
     NodeParts node() {
         return node;
+    }
+
+    ManagedConnection managed() {
+        return managed;
     }
 
     Connection connection() {
@@ -84,12 +97,11 @@ final class CalleeSession implements FrameHandler {
     public void onFrame(IncomingFrame frame) {
         switch (frame.type()) {
             case FrameType.SPAWN -> incoming.onSpawn(frame);
-            case FrameType.CANCEL ->
-                incoming.onCancel(frame.id(), (frame.flags() & ControlFlags.CANCEL_TAKES_BACK) != 0);
+            case FrameType.CANCEL -> incoming.onCancel(frame.id(), frame.flags());
             case FrameType.PROCEED -> {
                 @Nullable RemoteExecution execution = executions.get(frame.id());
                 if (execution != null) {
-                    execution.proceed();
+                    StartConsent.proceed(execution);
                 }
             }
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
@@ -187,6 +199,9 @@ final class CalleeSession implements FrameHandler {
 
     void tellNews() {
         news.tell(executions);
+        if (!closed && knows(Features.NESTED_AND_BACKLOG)) {
+            backlogs.look(executions);
+        }
         if (mustFlush) {
             flush();
         }
@@ -257,12 +272,35 @@ final class CalleeSession implements FrameHandler {
         return closed;
     }
 
-    /// Ends everything that depends on a caller that was declared dead, even if its connection hangs.
+    /// Ends the connection of a caller that was declared dead, even if it hangs. The event loop then ends its calls.
     void giveUp(CloseReason reason) {
-        closed = true;
         orphans.callerDead(false);
-        leaveCalls();
-        connection.close(reason);
+        managed.giveUp(reason);
+    }
+
+    /// Ends the waiting copy of a task that has come again over another connection. So the caller has lost this one,
+    /// even if it looks open here.
+    ///
+    /// @return whether there is such a copy, and it will never start
+    boolean replaceWaiting(long sequence) {
+        Map<Long, RemoteExecution> known = copies.isEmpty()
+                ? executions.all().stream()
+                        .collect(Collectors.toMap(each -> each.id().sequence(), each -> each, (one, _) -> one))
+                : copies;
+        @Nullable RemoteExecution copy = known.get(sequence);
+        if (copy == null || !copy.state().preventStart()) {
+            return false;
+        }
+        copy.replaced = true;
+
+        if (copies.isEmpty() && (closed || !copy.hasEnded())) { // else it may have got the outcome of that copy
+            copies = known;
+            orphans.callerBack();
+            managed.giveUp(new CloseReason(
+                    CloseReason.Kind.BROKEN, "the caller has sent its calls again over a new connection"));
+        }
+        node.executions().admission().checkWaiting(copy);
+        return true;
     }
 
     @Override

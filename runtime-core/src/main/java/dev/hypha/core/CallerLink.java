@@ -4,14 +4,9 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelLink;
 import dev.hypha.core.internal.channels.ChannelOutlets;
-import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
-import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
-import dev.hypha.core.internal.frames.IdRing;
-import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.ValueCodec;
@@ -25,16 +20,13 @@ import dev.hypha.transport.FrameHandler;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.IncomingFrame;
-import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.OutgoingFrame;
-import java.util.concurrent.atomic.AtomicLong;
+import dev.hypha.transport.internal.ManagedConnection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// The caller's side of one connection: sends calls, and receives their outcomes.
-///
-/// A call is added to [#calls] when it is written, by the one thread that may write at that time. It is removed on
-/// the event loop.
+/// The caller's side of one connection: whether it takes calls, and what the callee reports about itself. Its calls are
+/// the [OutgoingCalls].
 final class CallerLink implements ChannelLink, FrameHandler {
     private static final Logger LOG = NodeLog.of(CallerLink.class);
 
@@ -42,15 +34,8 @@ final class CallerLink implements ChannelLink, FrameHandler {
     private final Connection connection;
     private final Owner owner;
     private final Callee callee;
-    private final IncomingResults results;
-    private final IdRing<SpawnedCall<?>> calls = new IdRing<>();
+    private final OutgoingCalls outgoing;
     private final ChannelOutlets outlets = new ChannelOutlets();
-    private long lastCallId;
-
-    /// The number of calls that were placed here, whether or not they are written yet.
-    private final AtomicLong placedCalls = new AtomicLong();
-    /// The number of calls that have ended. Only the event loop changes it.
-    private volatile long endedCalls;
 
     private volatile boolean draining;
     /// Whether the callee has answered all calls that it received, and starts no further one.
@@ -60,6 +45,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
 
     private volatile boolean retired;
     private volatile boolean parted;
+    private volatile boolean givenUp;
     private volatile boolean closing;
     private volatile boolean closed;
     private volatile @Nullable ValueCodec agreed;
@@ -78,7 +64,11 @@ final class CallerLink implements ChannelLink, FrameHandler {
         this.connection = connection;
         this.owner = owner;
         this.callee = new Callee(node, connection.peer());
-        this.results = new IncomingResults(node, peerId());
+        this.outgoing = new OutgoingCalls(node, this);
+    }
+
+    OutgoingCalls outgoing() {
+        return outgoing;
     }
 
     @Override
@@ -98,10 +88,6 @@ final class CallerLink implements ChannelLink, FrameHandler {
     /// Whether the process at the other end has this name and this start time.
     boolean leadsTo(NodeId id, long startedAtMillis) {
         return connection.peer().hello().isProcess(id, startedAtMillis);
-    }
-
-    IdRing<SpawnedCall<?>> calls() {
-        return calls;
     }
 
     @Override
@@ -168,7 +154,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     private boolean isQuiet() {
-        return calls.isEmpty() && outlets.isEmpty();
+        return outgoing.isEmpty() && outlets.isEmpty();
     }
 
     /// Writes nothing. Only its position in the queue matters.
@@ -184,65 +170,19 @@ final class CallerLink implements ChannelLink, FrameHandler {
         }
     }
 
-    /// The approximate number of outstanding calls: both counters change while they are read.
-    long outstanding() {
-        return placedCalls.get() - endedCalls;
-    }
-
-    /// Counts a call from now on, because a loop places many before the first is written.
-    void placed() {
-        placedCalls.incrementAndGet();
-    }
-
-    /// Stops counting a call that is not written after all.
-    void notSent() {
-        placedCalls.decrementAndGet();
-    }
-
-    // ---- called while writing, by the thread that has the right to write
-
-    long nextCallId() {
-        return ++lastCallId;
-    }
-
-    void register(long id, SpawnedCall<?> call) {
-        calls.put(id, call);
-    }
-
-    void sendCancel(long callId) {
-        connection.send(new ControlFrame(FrameType.CANCEL, 0, callId));
-    }
-
-    /// Takes a waiting call back. The callee cannot start it, because it receives no PROCEED.
-    void takeBack(long callId) {
-        connection.send(new ControlFrame(FrameType.CANCEL, ControlFlags.CANCEL_TAKES_BACK, callId));
-    }
-
     // ---- called by the event loop
 
     @Override
     public void onFrame(IncomingFrame frame) {
         switch (frame.type()) {
-            case FrameType.OUTCOME -> onOutcome(frame);
-            case FrameType.QUEUED -> onQueued(frame);
-            case FrameType.STARTED -> onStarted(frame);
-            case FrameType.PROGRESS -> {
-                @Nullable SpawnedCall<?> call = calls.get(frame.id());
-                if (call != null) {
-                    call.progressed(ProgressFrame.read(frame.body()));
-                }
-            }
-            case FrameType.CHECKPOINT -> onCheckpoint(frame);
-            case FrameType.GOAWAY -> {
-                draining = true;
-                if ((frame.flags() & ControlFlags.GOAWAY_SETTLED) != 0) {
-                    settled = true;
-                }
-                if ((frame.flags() & ControlFlags.GOAWAY_CUTS_OFF) != 0) {
-                    cutOff = true;
-                }
-                node.peers().changed();
-            }
+            case FrameType.OUTCOME -> outgoing.onOutcome(frame);
+            case FrameType.QUEUED -> outgoing.onQueued(frame);
+            case FrameType.STARTED -> outgoing.onStarted(frame);
+            case FrameType.PROGRESS -> outgoing.onProgress(frame);
+            case FrameType.CHECKPOINT -> outgoing.onCheckpoint(frame);
+            case FrameType.NESTED -> outgoing.onNested(frame);
+            case FrameType.BACKLOG -> outgoing.onBacklog(frame);
+            case FrameType.GOAWAY -> onGoAway(frame.flags());
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
@@ -269,18 +209,15 @@ final class CallerLink implements ChannelLink, FrameHandler {
         }
     }
 
-    private void onQueued(IncomingFrame frame) {
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        if (call == null) {
-            return;
+    void onGoAway(int flags) {
+        draining = true;
+        if ((flags & ControlFlags.GOAWAY_SETTLED) != 0) {
+            settled = true;
         }
-        if ((frame.flags() & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
-            if ((frame.flags() & ControlFlags.QUEUED_AGAIN) == 0 ? call.queuedThere() : call.queuedAgainThere()) {
-                node.peers().moves().queuedThere(call, this);
-            }
-        } else if (call.queuedAgainThere()) {
-            node.balancing().queued(call, this);
+        if ((flags & ControlFlags.GOAWAY_CUTS_OFF) != 0) {
+            cutOff = true;
         }
+        node.peers().changed();
     }
 
     private void onRoom(IncomingFrame frame) {
@@ -295,86 +232,26 @@ final class CallerLink implements ChannelLink, FrameHandler {
         }
     }
 
-    /// Keeps the encoded checkpoint: only the node that continues the task must be able to decode it.
-    private void onCheckpoint(IncomingFrame frame) {
-        Checkpoint checkpoint = Checkpoint.read(frame.body());
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        if (call != null) {
-            call.checkpointed(checkpoint, this);
-        }
-        connection.consumed(frame.size());
-    }
-
-    @SuppressWarnings("NonAtomicVolatileUpdate") // the event loop is the only writer
-    private void onOutcome(IncomingFrame frame) {
-        long size = frame.size();
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        if (call != null) {
-            endedCalls++;
-            if (frame.flags() != OutcomeFrame.SUCCESS) {
-                Failure failure = OutcomeFrame.readFailure(frame.flags(), frame.body());
-                if (failure instanceof Failure.Rejected && frame.body().remaining() > 0) {
-                    call.extras().fitsLater = true;
-                }
-                calls.remove(frame.id(), call);
-                call.attemptFailed(failure, this);
-            } else if (IncomingResults.readsInline(call, frame)) {
-                calls.remove(frame.id(), call);
-                results.read(call, frame.body());
-            } else {
-                RetainedBody body = frame.retain(); // first: if memory is short, the call ends with the connection
-                calls.remove(frame.id(), call);
-                results.readLater(call, body, size);
-            }
-        } else if (frame.id() <= lastCallId) {
-            endedCalls++; // the call timed out here
-        } else {
-            throw new WireException("HYP-WIRE-001 an OUTCOME for call " + frame.id() + ", which was never made");
-        }
-        connection.consumed(size);
-    }
-
-    /// Fails a call for whose result there was no buffer.
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // the event loop is the only writer
     public void onSkipped(long id, long size) {
-        endedCalls++;
-        @Nullable SpawnedCall<?> call = calls.get(id);
-        if (call != null) {
-            calls.remove(id, call);
-            call.fail(OutcomeFrame.unreadableResult(
-                    call.call().function(), new OutOfMemoryError("no direct buffer for " + size + " bytes")));
-        }
-        connection.consumed(size);
+        outgoing.onSkipped(id, size);
     }
 
     @Override
     public void onReadComplete() {
-        results.startAll();
+        outgoing.onReadComplete();
     }
 
-    private void onStarted(IncomingFrame frame) {
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
-        // from here on, losing the node means that the call may have run
-        boolean goesOn = call != null && call.startedThere();
-        if ((frame.flags() & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
-            return;
-        }
-        if (call != null && goesOn) {
-            node.balancing().stopsWaiting(call);
-            connection.send(new ControlFrame(FrameType.PROCEED, 0, frame.id()));
-        } else if (call == null) {
-            sendCancel(frame.id());
-        } else {
-            takeBack(frame.id());
-        }
-    }
-
-    /// Ends the calls of a node that was declared dead. This happens immediately, as with a lost connection, even
-    /// if the connection hangs.
+    /// Ends the connection to a node that was declared dead, even if it hangs. The event loop then ends its calls: this
+    /// thread could take one for queued while the loop lets it start.
     void giveUp(CloseReason reason) {
-        end(reason);
-        connection.close(reason);
+        givenUp = true;
+        closing = true;
+        ManagedConnection.of(connection).giveUp(reason);
+    }
+
+    boolean isGivenUp() {
+        return givenUp;
     }
 
     @Override
@@ -382,24 +259,15 @@ final class CallerLink implements ChannelLink, FrameHandler {
         owner.renewalDue(this);
     }
 
-    @Override
-    public void onClosed(CloseReason reason) {
-        ErrorGuard.untilMemory(results::startAll); // those of a read that broke off
-        end(reason);
-    }
-
     /// A peer that closes the connection before it has sent all outcomes did not leave normally.
     private boolean isGoodbye(CloseReason reason) {
-        return reason.kind() == CloseReason.Kind.REMOTE && calls.isEmpty();
+        return reason.kind() == CloseReason.Kind.REMOTE && outgoing.calls().isEmpty();
     }
 
-    private void end(CloseReason reason) {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-        }
+    @Override
+    public void onClosed(CloseReason reason) {
+        closed = true;
+        ErrorGuard.untilMemory(outgoing::onReadComplete); // the results of a read that broke off
         if (parted) {
             LOG.debug("node {} has closed a connection to {} on which nothing was left", node.id(), peerId());
         } else if (draining || isGoodbye(reason)) {
@@ -419,20 +287,12 @@ final class CallerLink implements ChannelLink, FrameHandler {
         node.balancing().closed(this);
         owner.closed(this);
         outlets.onClosed(reason);
-        ErrorGuard.untilMemory(() -> passOnCalls(reason));
-    }
-
-    private void passOnCalls(CloseReason reason) {
-        for (SpawnedCall<?> call : calls.all()) {
-            if (!(call.isDetached() && node.peers().undecided().takes(call, this, reason))) {
-                call.attemptFailed(unanswered(call, reason), this);
-            }
-        }
+        ErrorGuard.untilMemory(() -> outgoing.onClosed(reason));
     }
 
     /// The failure of an attempt that has no outcome when the connection ends. A callee that closes the connection in
     /// good order has sent all outcomes before that.
-    private Failure unanswered(SpawnedCall<?> call, CloseReason reason) {
+    Failure unanswered(SpawnedCall<?> call, CloseReason reason) {
         if (call.isQueuedThere()) {
             return new Failure.NotStarted("node " + peerId() + " was lost while the call waited in its queue");
         }

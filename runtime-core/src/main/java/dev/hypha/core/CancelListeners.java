@@ -43,7 +43,7 @@ final class CancelListeners {
     /// Runs the listeners of a call in their order.
     ///
     /// @param afterwards runs once, when they have returned or taken too long
-    static void run(ExecutionContext call, List<Runnable> listeners, Runnable afterwards) {
+    static void run(Execution call, List<Runnable> listeners, Runnable afterwards) {
         Runnable once = new Once(afterwards);
         // Not by the node's timers: they are closed when a node is killed, and its calls are cancelled after that.
         CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
@@ -58,7 +58,7 @@ final class CancelListeners {
         });
     }
 
-    private static void run(ExecutionContext call, Runnable listener) {
+    private static void run(Execution call, Runnable listener) {
         try {
             listener.run();
         } catch (Throwable e) {

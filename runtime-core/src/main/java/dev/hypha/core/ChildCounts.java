@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.CallerState;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class ChildCounts {
     /// @param unfinished the children that have not ended; all others that are not counted were cancelled
     FanOut with(List<SpawnedCall<?>> unfinished, int attempt) {
         int running = (int) unfinished.stream()
-                .filter(child -> child.phaseAt(child.target()) == Failure.TimedOut.Phase.RUNNING)
+                .filter(child -> CallerState.mayRun(child.state()))
                 .count();
         return new FanOut(
                 attempt,

@@ -87,14 +87,14 @@ final class ComputingSearch {
         }
 
         private void visit(Execution call) {
-            if (!call.isInFunction() || call.has(Lifecycle.INLINE)) {
+            if (!call.isInFunction() || call.isInline()) {
                 return;
             }
             @Nullable Ticket<Execution> ticket = call.ticket;
             if (ticket != null && ticket.isActive()) {
                 return; // the queue samples it
             }
-            boolean computes = call.isComputing();
+            boolean computes = Sampling.isComputing(call);
             if (ticket == null) {
                 Counts counts = withoutTicket.computeIfAbsent(call.profile(), _ -> new Counts());
                 counts.begun++;

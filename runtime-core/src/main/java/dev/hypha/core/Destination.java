@@ -107,6 +107,6 @@ final class Destination implements Candidate {
 
     @Override
     public long load() {
-        return link == null ? here.gate().load() : link.outstanding();
+        return link == null ? here.gate().load() : link.outgoing().outstanding();
     }
 }

@@ -5,10 +5,12 @@ import dev.hypha.Explanation;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.caller.DrainedNodes;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;
 import dev.hypha.placement.internal.NodesView;
 import dev.hypha.placement.internal.SpreadCounts;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Destinations {
     private final NodeParts node;
     private final Supplier<List<Destination>> source;
+    private final DrainedNodes drained = new DrainedNodes();
     private final Chooser chooser = new Chooser();
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile NodesView<Destination> view;
@@ -41,7 +44,11 @@ final class Destinations {
     Choice choose(SpawnedCall<?> spawned) {
         NodesView<Destination> current = current();
         if (spawned.call().unit().isPresent()) {
-            spawned.pin(units(current));
+            @Nullable
+            String version = units(current).active().get(spawned.call().unit().get());
+            if (version != null) {
+                spawned.runsIn(version); // it keeps that for all attempts
+            }
         }
         Call<?> call = spawned.call();
         Set<Object> tried = spawned.known().tried;
@@ -65,7 +72,7 @@ final class Destinations {
         if (operated != null) {
             return operated;
         }
-        if (current.eligible(call).size() == 0 && mayComeLater(current, call)) {
+        if (current.eligible(call).size() == 0 && (mayComeLater(current, call) || mayReturn(spawned))) {
             return new Choice.Later(current.number());
         }
         PlacementReasons reasons = new PlacementReasons(current, call);
@@ -120,6 +127,23 @@ final class Destinations {
         return call.unit().isPresent()
                 ? units(current).mayChangeSoon()
                 : current.mayComeLater(call.placement().rules(), call.function().id());
+    }
+
+    /// Whether a call waits for a worker that shuts down gracefully, or has just done so, as it would for a killed one.
+    /// Libraries find other nodes themselves, and a call that names its node learns that it was handed back.
+    private boolean mayReturn(SpawnedCall<?> spawned) {
+        Call<?> call = spawned.call();
+        return !FunctionInfo.isInternal(call.function().name())
+                && (spawned.known().tried.isEmpty()
+                        || call.placement().rules().node().isEmpty())
+                && drained.anyAdmits(call.placement().rules(), node.options().placementTimeout());
+    }
+
+    /// How much longer a call waits for a node because one that may run it has to end its drain first.
+    Duration drainAhead(Call<?> call) {
+        return drained.anyAdmits(call.placement().rules(), Duration.ZERO)
+                ? node.options().drainTimeout()
+                : Duration.ZERO;
     }
 
     /// The units that the nodes offer.
@@ -267,6 +291,9 @@ final class Destinations {
 
     private synchronized NodesView<Destination> rebuilt() {
         NodesView<Destination> fresh = view.next(source.get());
+        drained.update(
+                fresh.candidates().stream().map(Destination::info).toList(),
+                node.options().placementTimeout());
         view = fresh;
         return fresh;
     }

@@ -6,6 +6,7 @@ import dev.hypha.TaskId;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Logs the failure of a detached call, because nobody reads its outcome. The caller does that after the last attempt,
@@ -30,5 +31,17 @@ final class DetachedFailures {
                 why instanceof Failure.Threw threw
                         ? "\n" + threw.thrown().stackTrace().stripTrailing()
                         : "");
+    }
+
+    /// Logs the outcome of a detached call on the node that has spawned it, unless its callee does that.
+    static void warnIfFailed(SpawnedCall<?> call) {
+        @Nullable Failure failure = call.failureNow();
+        SpawnExtras more = call.known();
+        // A node that refuses the call as a repetition has it, and logs its failure itself.
+        if (failure != null
+                && !more.handedOver
+                && !(more.onlyNode != null && failure.code().equals("HYP-CALL-009"))) {
+            warn(call.node.id(), call.call().function(), call.id(), call.call().name(), failure);
+        }
     }
 }

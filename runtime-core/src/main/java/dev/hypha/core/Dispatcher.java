@@ -1,13 +1,13 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.CallOptions;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.frames.OutcomeFrame;
-import dev.hypha.spi.ValueCodec;
-import dev.hypha.transport.OutgoingBody;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class Dispatcher {
     private static final int CHILD_MEMORY_WAITS_MAX = 55;
 
     private final NodeParts node;
-    private final Set<SpawnedCall<?>> pending = ConcurrentHashMap.newKeySet();
+    private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
 
     Dispatcher(NodeParts node) {
@@ -34,9 +34,50 @@ final class Dispatcher {
         return open;
     }
 
-    /// The calls that are between two attempts, or wait for a node.
-    Set<SpawnedCall<?>> pending() {
+    PendingCalls pending() {
         return pending;
+    }
+
+    /// Starts the first attempt of a call.
+    ///
+    /// @param scope the time limit of the scope that contains the call, if any
+    void start(SpawnedCall<?> call, TimeLimit scope) {
+        open.begin();
+        try {
+            begin(call, scope);
+        } catch (RuntimeException | Error e) {
+            call.broke(e); // else a drain would wait for it
+            throw e;
+        }
+    }
+
+    private void begin(SpawnedCall<?> call, TimeLimit scope) {
+        CallOptions options = call.call().options();
+        try {
+            options.resumedFrom().ifPresent(state -> SpawnCheckpoints.resume(call, state));
+        } catch (RuntimeException e) {
+            call.fail(OutcomeFrame.unencodable(
+                    "the state that " + call.call().function().name() + " is to go on from", e));
+            return;
+        }
+        @Nullable Execution parent = call.parentExecution();
+        if (parent != null && !parent.family().children().add(call)) {
+            call.fail(new Failure.NotStarted("the call that spawned it has ended"));
+            return;
+        }
+        TimeLimit limit = TimeLimit.of(options.timeout())
+                .orSooner(TimeLimit.until(parent == null ? 0 : parent.deadlineNanos()))
+                .orSooner(scope);
+        if (!limit.isNone()) { // after the parent has it: else it could end first, and would stay there
+            call.extras().startDeadline(limit, nanos -> node.timers().afterNanos(nanos, call::expire));
+        }
+        if (parent != null && parent.isRequested()) {
+            call.cancel();
+        } else if (limit.isOver()) {
+            call.expire();
+        } else {
+            call.dispatch();
+        }
     }
 
     /// Places the current attempt of a call. Runs on the spawning thread the first time, and on virtual threads
@@ -45,22 +86,17 @@ final class Dispatcher {
         if (call.isDone()) {
             return; // it is no longer pending
         }
-        if (call.isCancelRequested()) {
-            call.failCancelled();
-            return;
-        }
+
         if (call.known().fitsLater && call.hasKey() && !call.call().placement().rejecting()) {
             allRefused(call); // another node would not know its key
             return;
         }
-        int wait = call.known().timesPending;
+
         long seen = call.known().needsSuccessor ? node.peers().destinations().viewNumber() : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 @Nullable Failure refusal = runHere(call);
-                if (refusal == null) {
-                    placed(call, wait);
-                } else {
+                if (refusal != null) {
                     SpawnExtras more = call.extras();
                     more.refusedBy(node.id());
                     more.lastRefusal = refusal;
@@ -68,10 +104,7 @@ final class Dispatcher {
                     dispatchAfter(call, 0);
                 }
             }
-            case Choice.There(var link) -> {
-                sendOver(link, call);
-                placed(call, wait);
-            }
+            case Choice.There(var link) -> sendOver(link, call);
             case Choice.Apart _ -> {
                 if (enterPending(call)) {
                     node.suspects().await(call);
@@ -134,36 +167,34 @@ final class Dispatcher {
         }
         Object arguments;
         try {
-            arguments = LocalExecution.argumentsFor(unit, function.descriptor(), call);
+            arguments = SpawnArguments.forUnit(unit, function.descriptor(), call);
         } catch (RuntimeException | Error e) {
             call.fail(unencodable(call, e));
             return false;
         }
-        call.known().restoreHere();
-        LocalExecution execution = new LocalExecution(node, unit, call, arguments);
-        if (!function.needsSlot()) {
-            execution.setBits(Lifecycle.UNGATED);
-        }
         if (call.isDone()) {
             return false; // its deadline has passed meanwhile
         }
-        call.goesTo(execution);
-        if (function.isOperation()) {
-            node.executions().admitOperation(execution);
+        call.known().restoreHere();
+        LocalExecution execution = new LocalExecution(node, unit, call, arguments);
+        call.observer.placed(node.id(), call.attempt());
+        execution.arrived(function, call.trace());
+        if (!call.goesTo(execution)) {
+            Endings.fail(execution, SpawnedCall.CANCELLED);
+        } else if (function.isOperation()) {
+            node.executions().admission().admitOperation(execution);
         } else {
-            node.executions().admit(execution, call.call().options());
-        }
-        if (call.isCancelRequested()) {
-            execution.cancel();
+            node.executions().admission().admitOwn(execution);
         }
         return true;
     }
 
     /// Sends an attempt to the same process again, over a new connection.
     void sendAgain(SpawnedCall<?> call, CallerLink broken, CallerLink link) {
-        if (!call.isDone() && call.endAttemptAt(broken)) {
+        if (call.wins(CallerState.Event.RUN, broken)) {
             call.extras().hasRun(new Failure.Lost(link.peerId())); // it may have, so no other node may get it
             call.extras().onlyNode = link.peerId();
+            call.placeAgain();
             sendOver(link, call);
         }
     }
@@ -179,44 +210,15 @@ final class Dispatcher {
             call.fail(new Failure.Denied(node.id(), "HYP-AUTH-006 " + tooMany));
             return;
         }
-        ValueCodec codec = call.origin().valuesFor(call.agreedWith(link));
-        // What an earlier attempt has encoded is sent again, so it must suit this node.
-        boolean encodesLate =
-                call.encoded == null && InlineValues.writesArguments(call.call().function(), codec);
-        if (!encodesLate && !encodeArguments(call, link)) {
+        try {
+            SpawnArguments.prepare(call, link);
+        } catch (RuntimeException | Error e) {
+            call.fail(unencodable(call, e));
             return;
         }
-        if (call.isDone()) {
-            call.releaseArguments(); // it may have ended before the arguments were written
-            return;
+        if (call.isDone() || !link.outgoing().send(call)) {
+            SpawnArguments.release(call); // it may have ended before they were encoded
         }
-        call.goesTo(link);
-        link.connection().send(call);
-    }
-
-    /// Encodes the arguments immediately, because they may change before the frame is written, or take long.
-    ///
-    /// @return false if they cannot be encoded, and the call has therefore failed
-    private static boolean encodeArguments(SpawnedCall<?> call, CallerLink link) {
-        @Nullable EncodedArguments before = call.encoded;
-        @Nullable ValueCodec agreed = call.agreedWith(link);
-        if (before == null || !before.suit(agreed)) {
-            OutgoingBody body = link.connection().newBody();
-            try {
-                if (before != null) { // this node may have other definitions than the last one
-                    call.extras().arguments =
-                            before.decode(call.call().function(), call.origin().values());
-                    call.releaseArguments();
-                }
-                call.writeArguments(body, agreed);
-            } catch (RuntimeException | Error e) {
-                body.close();
-                call.fail(unencodable(call, e));
-                return false;
-            }
-            call.encoded = new EncodedArguments(body, agreed);
-        }
-        return true;
     }
 
     private static Failure unencodable(SpawnedCall<?> call, Throwable e) {
@@ -228,17 +230,22 @@ final class Dispatcher {
 
     /// Lets a call wait, because no node that may run it is connected, but one may connect soon.
     private void waitForNodes(SpawnedCall<?> call, long view) {
-        SpawnExtras more = call.extras();
-        if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
+        if (hasWaitedLongEnough(call)) {
             call.failUnplaced(node.peers().destinations().unplaced(call.call()));
             return;
         }
         waitForChange(call, view);
     }
 
+    private boolean hasWaitedLongEnough(SpawnedCall<?> call) {
+        return call.extras()
+                .hasWaitedLongEnough(
+                        node.options().placementTimeout(),
+                        node.peers().destinations().drainAhead(call.call()));
+    }
+
     private void waitForChange(SpawnedCall<?> call, long view) {
         SpawnExtras more = call.extras();
-        call.goesNowhere();
         if (enterPending(call)) {
             node.peers()
                     .destinations()
@@ -251,7 +258,7 @@ final class Dispatcher {
     /// @return false if it has waited long enough
     private boolean waitsForSuccessor(SpawnedCall<?> call, long view) {
         SpawnExtras more = call.extras();
-        if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
+        if (hasWaitedLongEnough(call)) {
             return false;
         }
         if (more.tried.isEmpty()) {
@@ -265,7 +272,7 @@ final class Dispatcher {
     /// Lets a call wait that a draining node has given back while it ran, because no other node accepts it yet.
     private void waitToMove(SpawnedCall<?> call) {
         SpawnExtras more = call.extras();
-        if (more.hasWaitedLongEnough(node.options().placementTimeout())) {
+        if (hasWaitedLongEnough(call)) {
             call.failUnplaced(more.lastRefusal);
             return;
         }
@@ -274,7 +281,6 @@ final class Dispatcher {
 
     private void tryAllAgain(SpawnedCall<?> call) {
         call.extras().tried = Set.of();
-        call.goesNowhere();
         dispatchAfter(call, MOVE_PAUSE_NANOS);
     }
 
@@ -286,7 +292,7 @@ final class Dispatcher {
         if (fitsLater(call)) {
             long pause = MEMORY_PAUSE_NANOS << Math.min(more.laterWaits++, MEMORY_DOUBLINGS_MAX);
             dispatchAfter(call, ThreadLocalRandom.current().nextLong(pause / 2, pause));
-        } else if (RetryDecision.ofAllRefused(more.lastRefusal, RetryDecision.Attempt.of(call))
+        } else if (RetryDecision.ofAllRefused(more.lastRefusal, FailedAttempt.progressOf(call))
                 == RetryDecision.AGAIN) {
             retry(call, more.lastRefusal);
         } else {
@@ -308,8 +314,8 @@ final class Dispatcher {
     /// Begins the next attempt of a call, and places it after the pause of the call's [RetryPolicy].
     void retry(SpawnedCall<?> call, Failure why) {
         RetryPolicy policy = call.call().options().retry();
-        call.goesAgain();
-        call.tellRetried(why);
+        call.extras().attempt++;
+        call.observer.retried(why);
         dispatchAfter(
                 call, policy.pauseBefore(call.attempt() - call.extras().moves).toNanos());
     }
@@ -339,60 +345,16 @@ final class Dispatcher {
         }
     }
 
-    /// Adds a call to the pending ones: between two attempts, no other table contains it.
+    /// Lets a call wait, with the arguments that it has now.
     ///
     /// @return false if the call has ended, for example because the node is closed
     private boolean enterPending(SpawnedCall<?> call) {
         try {
-            call.saveArguments();
+            SpawnArguments.save(call);
         } catch (RuntimeException | Error e) {
             call.fail(unencodable(call, e));
             return false;
         }
-        SpawnExtras more = call.extras();
-        more.pendingSinceMillis = node.clock().millis();
-        synchronized (more) {
-            more.timesPending++;
-            more.pending = true;
-            pending.add(call);
-        }
-        if (node.departure().isClosed()) {
-            call.nodeClosed();
-        }
-        if (call.isDone()) {
-            leavePending(call);
-            return false;
-        }
-        return true;
-    }
-
-    /// Removes a placed call from the pending ones, unless it waits again: its attempt may have failed already.
-    ///
-    /// @param wait its [SpawnExtras#timesPending] before it was placed
-    private void placed(SpawnedCall<?> call, int wait) {
-        SpawnExtras more = call.known();
-        if (more.pending) {
-            synchronized (more) {
-                if (more.timesPending == wait) {
-                    leavePending(call);
-                }
-            }
-        }
-    }
-
-    /// Removes a call from the pending ones.
-    void leavePending(SpawnedCall<?> call) {
-        SpawnExtras more = call.known();
-        if (more.pending) {
-            synchronized (more) {
-                more.pending = false;
-                pending.remove(call);
-            }
-        }
-    }
-
-    /// Fails the waiting calls, because the node has closed.
-    void nodeClosed() {
-        pending.forEach(SpawnedCall::nodeClosed);
+        return pending.add(call);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Cancellation;
 import dev.hypha.DrainReport;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
@@ -35,8 +36,8 @@ final class Drain {
         node.peers().changed();
         executions.goAway();
         Set<Execution> all = new LinkedHashSet<>(others()); // now: handing calls back may let others end
-        handedBack = executions.giveBack(
-                each -> each instanceof RemoteExecution && !each.has(Lifecycle.ADOPTED), node.draining());
+        handedBack =
+                executions.giveBack(each -> each instanceof RemoteExecution remote && !remote.adopted, node.draining());
         all.addAll(others());
         all.removeIf(Drain::neverRan);
         running = List.copyOf(all);
@@ -67,7 +68,7 @@ final class Drain {
         node.departure().cutOff();
         executions.cutOff();
         List<Execution> rest = others();
-        rest.removeIf(Execution::isMoving);
+        rest.removeIf(each -> each.state().reason() == Cancellation.Reason.MOVED);
         cut.addAll(rest);
         rest.forEach(Execution::cancel);
         warn(rest.stream().filter(Execution::isListed).toList());
@@ -113,6 +114,6 @@ final class Drain {
                 handedBack,
                 moved,
                 cut.size(),
-                node.dispatcher().pending().size() + node.peers().outstanding());
+                node.dispatcher().pending().all().size() + node.peers().outstanding());
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Cancellation;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.core.internal.frames.Demands;
@@ -48,14 +49,25 @@ final class Evictions {
         Demands demands = execution.demands();
         long nanos = Placer.toleratedNanos(now, demands.tolerations());
         if (nanos <= 0) {
-            execution.evict("node " + node + " has the taint " + reason(now, demands));
+            evict(execution, "node " + node + " has the taint " + reason(now, demands));
         } else if (nanos == Long.MAX_VALUE) {
-            execution.evictNever();
+            if (execution.familyOrNull() instanceof Family members) {
+                members.evictNever();
+            }
         } else {
-            execution.evictAfter(
-                    nanos,
-                    "node " + node + " has the taint " + names(now)
-                            + ", which the call tolerates for a time that is over");
+            String reason = "node " + node + " has the taint " + names(now)
+                    + ", which the call tolerates for a time that is over";
+            execution.family().evictAfter(nanos, execution.node.timers(), () -> evict(execution, reason));
+            if (execution.hasEnded()) {
+                execution.family().evictNever();
+            }
+        }
+    }
+
+    private static void evict(Execution execution, String reason) {
+        if (!execution.hasEnded() && !execution.isStopping()) {
+            execution.family().evicted(reason); // before the reason can be read
+            Stops.stop(execution, Cancellation.Reason.EVICTED);
         }
     }
 

@@ -1,49 +1,102 @@
 package dev.hypha.core;
 
+import dev.hypha.Cancellation;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
+import dev.hypha.DistributedRuntime;
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.Progress;
+import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
-import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.InterruptibleCall;
+import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.QueuedCall;
+import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
+import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
-import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
-import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.core.internal.support.Fields;
+import dev.hypha.security.Identity;
 import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.spi.internal.ErrorGuard;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A call that runs or waits on this node: how its thread runs it. How it is stopped and sampled is in the
-/// superclasses.
+/// A call that runs or waits on this node, and the context that its function sees. It enters by the [Admission], runs
+/// in
+/// an [Invocation], may be asked to stop by [Stops], and leaves by the [Endings]. [CalleeState] has its states.
 ///
-/// The first thread that sets [#ENDED] reports the outcome: the one that runs the function, or the timer that
-/// abandons it.
-abstract class Execution extends SampledExecution implements ChannelOwner, Runnable {
-    /// The name of the outcome in recordings if the outcome was reported before the function returned.
-    private static final String ABANDONED = "abandoned";
+/// A [LocalExecution] and a [RemoteExecution] differ in how they reach their caller.
+abstract class Execution
+        implements TaskContext,
+                Cancellation,
+                QueuedCall,
+                RunningCall,
+                ChannelOwner,
+                InterruptibleCall,
+                DelegatingCall,
+                Runnable {
+    private static final VarHandle IN_FUNCTION = Fields.handle(MethodHandles.lookup(), "inFunction", boolean.class);
+
     /// Threads of functions inherit nothing from the caller's thread, just as on another node.
     private static final ThreadFactory THREADS =
             Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
 
+    final NodeParts node;
+
+    /// The code that the call runs in.
+    final Unit unit;
+
+    private final CalleeState state = new CalleeState();
+    private volatile @Nullable Family family;
+
     /// When the call arrived on this node, by the node's [CoarseClock].
     private final int arrivedMillis;
-    /// How long the call waited before it ran. Written before [#STARTED] is set, and read only after that bit
-    /// was seen.
+
+    // Set before the call is admitted.
+    private @Nullable ExecutionObserver observer;
+    boolean ungated;
+
+    // Written before the call starts, and read only after that was seen.
+    boolean inline;
+    private @Nullable Thread thread;
     private int queuedMillis;
 
+    /// Null for most calls, which start without asking for a processor. Written under the lock of the [Processors].
+    volatile @Nullable Ticket<Execution> ticket;
+
+    /// Written without a fence, which every call would pay for.
+    private volatile boolean inFunction;
+
+    /// Whether many short calls of the same batch waited when the function returned.
+    boolean manyFollow;
+
+    // For the Sampling, the ComputingSearch and a FullHeap. They may see these late.
+    boolean pauses;
+    boolean inPause;
+    boolean seenComputing;
+    boolean seenWaiting;
+    boolean sawFullHeap;
+
     Execution(NodeParts node, Unit unit) {
-        super(node, unit);
+        this.node = node;
+        this.unit = unit;
         this.arrivedMillis = node.clock().millis();
     }
 
@@ -54,23 +107,56 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
                 : null;
     }
 
-    /// Whether operators' lists show the call. They do not show their own requests.
-    final boolean isListed() {
-        return node.functions().isListed(function().name());
-    }
+    // ---- what the caller has sent
 
-    // ---- implemented by local and remote executions
+    /// The id of the task.
+    @Override
+    public abstract TaskId id();
+
+    /// The deadline by `System.nanoTime()`, 0 for none.
+    abstract long deadlineNanos();
+
+    /// The checkpoint of an earlier attempt, or null.
+    abstract @Nullable Checkpoint kept();
+
+    /// The timeout of the call, for messages.
+    abstract Duration timeout();
 
     /// Returns the arguments, and decodes them on this thread if necessary.
     abstract Object takeArguments();
-
-    /// The priority among the calls that wait on this node.
-    abstract int priority();
 
     /// The entries of the caller's log context.
     LogEntries logEntries() {
         return LogEntries.NONE;
     }
+
+    /// The call that waits for this one, if it runs on this node too.
+    @Nullable
+    Execution parentHere() {
+        return null;
+    }
+
+    /// What decides its turn for a processor.
+    abstract Ticket.Terms terms();
+
+    /// The last progress that the function reported.
+    abstract Progress progress();
+
+    /// The details that operators see.
+    abstract TaskDetails details();
+
+    /// The idempotency key; empty for none.
+    abstract String key();
+
+    /// Frees what the frame of the call has taken.
+    ///
+    /// @param what [CalleeState#ARGUMENTS], [CalleeState#CREDIT], or both
+    void freeFrame(int what) {}
+
+    /// Removes the execution from the tables of unfinished calls.
+    abstract void forget();
+
+    // ---- the exchange with the caller
 
     /// Returns why the call may not start any more after it has waited, or null. A draining node still starts its own.
     @Nullable
@@ -78,22 +164,23 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
         return node.fencing().refusal(function(), true);
     }
 
-    /// What decides its turn for a processor.
-    abstract Ticket.Terms terms();
-
     /// Reports to the caller that the call waits for a processor, and does not start without a consent.
     abstract void reportWaitForProcessor();
-
-    /// Whether it keeps its slot while it waits for a processor, because its caller could not learn of the loss.
-    boolean keepsSlot() {
-        return false;
-    }
 
     /// Reports to the caller that the call has lost its slot, and does not start without a new consent.
     void reportWaitForSlot() {}
 
     /// Asks the caller for that consent.
     abstract void askForConsent();
+
+    /// Records the start at the caller, or else gives the call a reason to stop.
+    void confirmStart() {}
+
+    /// Gives a checkpoint to the caller, which keeps it.
+    abstract void keep(Checkpoint checkpoint);
+
+    /// Reports that children outlast the call, and later that they are settled.
+    abstract void reportNested(Children children);
 
     /// Reports the result of the function.
     ///
@@ -103,7 +190,20 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
     /// Reports a failure instead of a result.
     abstract void failed(Failure failure);
 
+    /// Waits while too many outcomes are on their way to the caller.
+    void awaitRoom() {}
+
     // ---- running
+
+    /// Called before the call is admitted.
+    ///
+    /// @param caller the position of the caller in a trace
+    final void arrived(BoundFunctions.Entry function, @Nullable TraceContext caller) {
+        ungated = !function.needsSlot();
+        if (node.events().listeners() instanceof Listeners listeners) {
+            observer = listeners.arrived(function(), this, caller);
+        }
+    }
 
     /// Runs the call on a new thread.
     final void start() {
@@ -114,212 +214,151 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
         }
     }
 
-    /// Runs the call on this thread, from its start until its outcome is reported.
     @Override
     public final void run() {
-        try {
-            if (!node.executions().processors().admits(this)) {
-                return;
-            }
-            runsOn(Thread.currentThread());
-            if (begin()) {
-                if (CallRecorder.timesCalls()) {
-                    CallRecorder.run(this);
-                } else {
-                    String unusedOutcome = runFunction();
-                }
-            }
-        } catch (RuntimeException | Error e) {
-            // The end may be claimed, so nothing else would answer the caller. It ignores a second outcome.
-            boolean unusedFirst = claimEnd();
-            ErrorGuard.untilMemory(() -> reportFailure(failureOf(e)));
-        }
-        release();
-        returnResources();
+        Invocation.run(this);
     }
 
-    /// Runs the function, and reports the outcome.
-    ///
-    /// @return the name of the outcome in recordings
-    final String runFunction() {
-        return conclude(isObserved() ? invokeObserved() : invokeNamed());
-    }
-
-    private @Nullable Object invokeObserved() {
-        tellStart();
-        try {
-            return invokeNamed();
-        } finally {
-            tellLeft();
-        }
-    }
-
-    private @Nullable Object invokeNamed() {
-        return LogContext.KEPT ? LogContext.call(this, this::invokeBound) : invokeBound();
-    }
-
-    private @Nullable Object invokeBound() {
-        Thread current = Thread.currentThread();
-        @Nullable ClassLoader before = current.getContextClassLoader();
-        current.setContextClassLoader(unit.classes());
-        try {
-            return ScopedValue.where(TaskBinding.CURRENT, this).call(this::invoke);
-        } finally {
-            current.setContextClassLoader(before); // an event loop runs many calls
-        }
-    }
-
-    /// Runs the call on this event loop.
-    final void runInline() {
-        setBits(INLINE);
-        run();
-    }
-
-    private boolean begin() {
+    /// Returns whether the function may begin on this thread.
+    final boolean begin() {
         long deadlineNanos = deadlineNanos();
         if (deadlineNanos != 0 && System.nanoTime() - deadlineNanos >= 0) {
-            setBits(EXPIRED);
+            state.stop(Reason.DEADLINE);
+            return false;
         }
+        thread = Thread.currentThread();
         queuedMillis = node.clock().millis() - arrivedMillis;
-        int before = setBits(STARTED);
-        if ((before & (ANY_STOPPED | ENDED)) == 0) {
-            node.taskEvents().tell(TaskEvent.Kind.STARTED, this, null);
-            return true;
+        confirmStart();
+        if (!state.start()) {
+            return false;
         }
-        clearBits(STARTED);
-        if (claimEnd()) {
-            reportFailure(stopped(false, false));
-        }
-        return false;
+        node.taskEvents().tell(TaskEvent.Kind.STARTED, this, null);
+        return true;
     }
 
-    /// Wraps the throwable of a function, so that it can be returned like a result.
-    private record Thrown(Throwable thrown) {}
-
-    private @Nullable Object invoke() {
-        try {
-            return invokeFunction();
-        } catch (Throwable thrown) {
-            return new Thrown(thrown);
-        } finally {
-            leavesFunction();
-            endFunction();
-        }
+    final void inFunction(boolean now) {
+        IN_FUNCTION.setRelease(this, now);
     }
 
-    /// Reports the outcome. At this point the thread is no longer bound to the call, because code that depends on
-    /// the outcome may run here, and is not part of the call.
-    ///
-    /// @return the name of the outcome in recordings
-    private String conclude(@Nullable Object returned) {
-        // First, because a throwable's methods may block: until the end is claimed, the call can be abandoned.
-        @Nullable Failure failure = returned instanceof Thrown(Throwable thrown) ? failureOf(thrown) : null;
-        if (failure != null && FullHeap.isCauseOf(failure)) {
-            node.executions().processors().heapWasFull(this);
-        }
-        if (!claimEnd()) {
-            return ABANDONED;
-        }
-        if (failure != null) {
-            reportFailure(failure);
-            return CallRecorder.outcome(failure);
-        }
-        return CallRecorder.outcome(reportSuccess(returned));
+    final void cancel() {
+        Stops.stop(this, Reason.CANCELLED);
     }
 
-    /// @return null, or a failure if the result cannot be encoded
-    private @Nullable Failure reportSuccess(@Nullable Object value) {
-        @Nullable Family members = familyOrNull();
-        @Nullable Failure failure = succeeded(value);
-        if (members != null) {
-            members.evictNever();
-            KeyedOutcomes.succeeded(this, value, failure);
-        }
-        return failure;
+    final void expire() {
+        Stops.stop(this, Reason.DEADLINE);
     }
 
-    @Override
-    final void reportFailure(Failure failure) {
-        if (CallRecorder.isOn() && !isStarted()) {
-            CallRecorder.neverRan(this, failure);
-        }
-        @Nullable Family members = familyOrNull();
-        failed(failure);
-        if (members != null) {
-            members.evictNever();
-            members.releaseLocks(); // an abandoned function still runs
-            KeyedOutcomes.failed(this, failure);
-        }
-    }
-
-    private @Nullable Object invokeFunction() throws Throwable {
-        Object arguments = takeArguments(); // first, because this frees their buffer
-        @Nullable Object bound = unit.functions().receiverOf(function());
-        @Nullable FunctionInterceptor interceptor = unit.functions().interceptor();
-        entersFunction();
-        return interceptor == null
-                ? invokeOn(bound, arguments)
-                : interceptor.invoke(function(), bound, receiver -> invokeOn(receiver, arguments));
-    }
-
-    private @Nullable Object invokeOn(@Nullable Object receiver, Object arguments) throws Throwable {
-        FunctionDescriptor<?, ?> function = function();
-        @SuppressWarnings("unchecked") // the arguments were made by or for this descriptor
-        FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
-        @Nullable Object value = typed.invoke(arguments, receiver);
-        return function.traits().awaited() ? awaited(value) : value;
-    }
-
-    private @Nullable Object awaited(@Nullable Object stage) throws Throwable {
-        if (stage == null) {
-            throw new NullPointerException(function().name() + " returned null instead of a CompletionStage");
-        }
-        try {
-            return ((CompletionStage<?>) stage).toCompletableFuture().get();
-        } catch (ExecutionException e) {
-            @Nullable Throwable cause = e.getCause();
-            throw cause == null ? e : cause;
-        }
-    }
-
-    /// Ends the children of a function that has returned, and clears a late interrupt, which must not affect
-    /// later code.
-    private void endFunction() {
-        @Nullable Family members = familyOrNull();
-        if (members != null) {
-            members.end();
-        }
-        if (!has(INLINE)) {
-            boolean unusedFlag = Thread.interrupted();
-        }
-    }
-
-    final Failure failureOf(Throwable thrown) {
-        if (isStopping() || has(EXPIRED)) {
-            return stopped(true, false);
-        }
-        if (thrown instanceof CallRefusedException refused) {
-            return refused.failure();
-        }
-        return new Failure.Threw(ThrowableData.of(Frames.trimmed(thrown)).withHop(node(), attempt(), id()), node());
-    }
-
-    /// Lends out the slot of the call, because its function waits for another call.
     @Override
     public final void blocked() {
-        if (has(INLINE)) {
+        if (inline) {
             throw new IllegalStateException(function().name()
                     + " is declared nonBlocking and must not wait for other calls; drop nonBlocking = true");
         }
-        node.executions().lendSlot(this);
+        node.executions().admission().lendSlot(this);
     }
 
     @Override
     public final void unblocked() {
-        node.executions().takeSlotBack(this);
+        node.executions().admission().takeSlotBack(this);
     }
 
-    // ---- for operators
+    @Override
+    public final void usesFutures() {
+        node.futureWaits().watch(this);
+    }
+
+    @Override
+    public final void resourcesChanged(boolean held) {
+        node.taskEvents().tell(held ? TaskEvent.Kind.RESOURCES_TAKEN : TaskEvent.Kind.RESOURCES_RELEASED, this, null);
+    }
+
+    // ---- reading
+
+    @Override
+    public final CalleeState state() {
+        return state;
+    }
+
+    final boolean isStarted() {
+        return state.isStarted();
+    }
+
+    final boolean hasEnded() {
+        return state.hasEnded();
+    }
+
+    final boolean isStopping() {
+        return state.isStopping();
+    }
+
+    @Override
+    public final boolean isInline() {
+        return inline;
+    }
+
+    /// Whether the function waits for another call, or did so a moment ago.
+    final boolean isBlocked() {
+        return family instanceof Family members && members.isWaiting();
+    }
+
+    final boolean hasChildren() {
+        return family instanceof Family members && !members.children().isEmpty();
+    }
+
+    @Override
+    public final boolean isChild() {
+        return demands().ofTask() || parentHere() != null;
+    }
+
+    final @Nullable ExecutionObserver observer() {
+        return observer;
+    }
+
+    /// The children and listeners of this execution, created on first use.
+    final Family family() {
+        if (family instanceof Family existing) {
+            return existing;
+        }
+        synchronized (this) {
+            Family members = Objects.requireNonNullElseGet(family, Family::new);
+            family = members;
+            return members;
+        }
+    }
+
+    /// The children and listeners of this execution, or null if there are none.
+    final @Nullable Family familyOrNull() {
+        return family;
+    }
+
+    /// The unfinished calls that this one has spawned.
+    final TaskDetails.Kin kin() {
+        @Nullable Family members = family;
+        return members == null ? TaskDetails.Kin.NONE : members.children().kin();
+    }
+
+    /// The thread that runs the function. The call must have started.
+    final @Nullable Thread thread() {
+        return thread;
+    }
+
+    final FunctionProfile profile() {
+        return Objects.requireNonNull(unit.functions().get(function().id())).profile();
+    }
+
+    /// The number of processors that the call declares, or 0.
+    final int declaredProcessors() {
+        return Processors.declaredIn(demands().resources());
+    }
+
+    final boolean isInFunction() {
+        return inFunction;
+    }
+
+    /// Whether operators' lists show the call. They do not show their own requests.
+    final boolean isListed() {
+        return node.functions().isListed(function().name());
+    }
 
     /// How long the call has been on this node.
     final long ageMillis() {
@@ -336,53 +375,94 @@ abstract class Execution extends SampledExecution implements ChannelOwner, Runna
         return isStarted() ? Math.max(0, ageMillis() - queuedMillis()) : 0;
     }
 
-    /// Reports the end of the call to the node's history and to listeners, before the caller gets the outcome.
-    ///
-    /// @param failure null for a success
-    final void recordEnd(@Nullable Failure failure) {
-        if (node.keepsHistory()) {
-            node.history().ended(this, failure);
-        }
-        if (isStarted() || !TaskHistory.isRefusal(failure)) {
-            node.taskEvents().tell(failure == null ? TaskEvent.Kind.COMPLETED : TaskEvent.Kind.FAILED, this, failure);
-        }
-        tellEnd(failure);
+    // ---- the context of the function
+
+    @Override
+    public final NodeId node() {
+        return node.id();
     }
 
-    /// The call that waits for this one, if it runs on this node too.
-    @Nullable
-    Execution parentHere() {
-        return null;
+    @Override
+    public final List<String> callerIdentities() {
+        return callers().identities().stream().map(Identity::uri).toList();
     }
 
-    /// The last progress that the function reported.
-    abstract Progress progress();
+    @Override
+    public final Optional<Duration> remaining() {
+        long deadlineNanos = deadlineNanos();
+        return deadlineNanos == 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+    }
 
-    /// The details that operators see.
-    abstract TaskDetails details();
+    @Override
+    public final DistributedRuntime runtime() {
+        return node.runtime();
+    }
 
-    /// Creates the details that operators see from the data that both kinds of executions have.
-    final TaskDetails details(boolean detached, Optional<TaskId> parent, TaskDetails.Checkpoints checkpoints) {
-        Duration had = timeout();
-        return new TaskDetails(
-                TaskInfo.of(this),
-                new TaskDetails.Terms(
-                        priority(),
-                        had.isZero() ? Optional.empty() : Optional.of(had),
-                        remaining(),
-                        detached,
-                        demands().resources()),
-                kin().of(parent),
-                callerIdentities(),
-                checkpoints);
+    @Override
+    public final Cancellation cancellation() {
+        return this;
+    }
+
+    @Override
+    public final void onRequest(Runnable action) {
+        family().onRequest(action, this);
+    }
+
+    @Override
+    public final void checkpoint(Object state) {
+        Checkpoint made = Checkpoint.of(function(), state, unit.values());
+        if (!hasEnded()) {
+            keep(made);
+        }
+    }
+
+    @Override
+    public final <T> Optional<T> restored(Class<T> type) {
+        Class<?> declared = Checkpoint.type(function());
+        if (!type.equals(declared)) {
+            throw new IllegalArgumentException("HYP-CALL-011 " + function().name() + " declares checkpoints of "
+                    + declared.getName() + ", and was asked for a " + type.getName());
+        }
+        return Optional.ofNullable(kept()).map(checkpoint -> checkpoint.read(unit.values(), type));
+    }
+
+    @Override
+    public final boolean isRequested() {
+        return state.isRequested() && Stops.awaitListeners(this);
+    }
+
+    @Override
+    public final Optional<Reason> reason() {
+        return isRequested() ? Optional.ofNullable(state.reason()) : Optional.empty();
+    }
+
+    @Override
+    public final boolean takeInterrupt() {
+        return Stops.takeInterrupt(this);
+    }
+
+    @Override
+    public final Runnable delegateTo(Supplier<Optional<Thread>> worker) {
+        return Sampling.delegate(this, worker);
+    }
+
+    @Override
+    public final void pause() {
+        pauses = true;
+        inPause = true;
+        try {
+            TaskContext.super.pause();
+        } finally {
+            inPause = false;
+        }
     }
 
     @Override
     public final OptionalLong fencingToken(String lock) {
         return family().locks(this).token(lock);
     }
-
-    // ---- channels
 
     @Override
     public final ValueCodec values() {

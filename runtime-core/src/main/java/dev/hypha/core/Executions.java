@@ -1,13 +1,10 @@
 package dev.hypha.core;
 
-import dev.hypha.CallOptions;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
-import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.UnitFrame;
-import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Hello;
@@ -24,21 +21,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// All calls that run or wait on a node, whichever node spawned them. Admits them through the [Gate], starts each on
-/// its own thread, and keeps track of them until they have ended.
+/// All calls that run or wait on a node, whichever node spawned them: their queues, their tables, and the sessions of
+/// their callers.
 final class Executions {
     private static final Logger LOG = NodeLog.of(Executions.class);
     /// The maximum number of callers whose tasks are remembered. A restarted caller counts again.
     private static final int ORIGINS_MAX = 1_024;
 
     private final NodeId node;
-    private final Gate gate;
+    private final Admission admission;
+    private final Gate<Execution> gate;
     private final Processors processors;
-    private final OperationThreads operations = new OperationThreads();
     private final CallMemory memory = CallMemory.ofThisJvm();
-    private final Reservations reservations;
+    private final Reservations<Execution> reservations;
     private final LocalExecutions local;
-    private final HeldCalls held;
+    private final HeldCalls<Execution> held;
     private final KeyedOutcomes keyedOutcomes =
             new KeyedOutcomes(Runtime.getRuntime().maxMemory() / 4);
     private final Offers offers = new Offers(this);
@@ -56,13 +53,15 @@ final class Executions {
     Executions(NodeParts parts, Map<String, Long> resources, NodeOptions options) {
         this.node = parts.id();
         this.processors = new Processors(parts, resources);
-        this.gate = new Gate(options.concurrency(), options.queueLength(), this::start);
-        this.reservations = new Reservations(resources, options.queueLength(), this::reserved);
-        this.held = new HeldCalls(options.queueLength());
         this.local = new LocalExecutions(options.concurrency());
+        this.admission = new Admission(this, local);
+        this.gate = new Gate<>(options.concurrency(), options.queueLength(), admission::start);
+        this.reservations =
+                new Reservations<>(NodeAmounts.addedTo(resources), options.queueLength(), admission::reserved);
+        this.held = new HeldCalls<>(options.queueLength());
     }
 
-    Gate gate() {
+    Gate<Execution> gate() {
         return gate;
     }
 
@@ -74,7 +73,7 @@ final class Executions {
         return memory;
     }
 
-    Reservations reservations() {
+    Reservations<Execution> reservations() {
         return reservations;
     }
 
@@ -86,7 +85,7 @@ final class Executions {
         return sessions;
     }
 
-    HeldCalls held() {
+    HeldCalls<Execution> held() {
         return held;
     }
 
@@ -95,241 +94,13 @@ final class Executions {
         return gate.free() > 0 && (resources.isEmpty() || reservations.fits(resources));
     }
 
-    // ---- admission
-
-    /// Admits a call of another node, if there is room.
-    ///
-    /// @return RUN if the caller of this method must start the call, WAIT if it will be started later
-    Gate.Entry admit(RemoteExecution execution) {
-        Gate.Entry entry = held.isHolding() ? held.enter(execution) : Gate.Entry.RUN;
-        if (entry != Gate.Entry.RUN) {
-            return entry;
-        }
-        return isToRun(execution) ? enter(execution, execution.demands(), execution.priority()) : Gate.Entry.SETTLED;
+    Admission admission() {
+        return admission;
     }
 
-    private boolean isToRun(RemoteExecution execution) {
-        return execution.idempotencyKey().isEmpty() || keyedOutcomes.isFirst(execution, execution.idempotencyKey());
-    }
-
-    /// Admits the calls that were held, and from now on all others.
-    void acceptHeld() {
-        held.end().forEach(this::admitAgain);
-    }
-
-    /// Admits a call that was held, or has lost its caller. It may not have registered its key yet.
-    void admitAgain(RemoteExecution execution) {
-        if (held.enter(execution) != Gate.Entry.WAIT && (execution.family().keyed() != null || isToRun(execution))) {
-            admitAfterWaiting(execution);
-        } else {
-            checkWaiting(execution);
-        }
-    }
-
-    /// Admits a call that has waited outside the queues: it was held, or followed another call with its key.
-    void admitAfterWaiting(Execution execution) {
-        switch (enter(execution, execution.demands(), execution.priority())) {
-            case RUN -> start(execution);
-            case WAIT -> checkWaiting(execution);
-            case FULL -> execution.refuse(execution.node.full());
-            case SETTLED -> {}
-        }
-    }
-
-    /// Removes a call from the queue in which it waits.
-    ///
-    /// @return true if it was in one; the caller of this method must then end it
-    boolean leaveQueues(Execution execution) {
-        return gate.remove(execution)
-                || (execution.has(Lifecycle.RESERVING) && reservations.remove(execution))
-                || (execution.has(Lifecycle.AWAITS_PROCESSOR) && processors.remove(execution))
-                || execution.take(Lifecycle.ORPHANED)
-                || (execution.has(Lifecycle.HELD) && held.remove(execution));
-    }
-
-    /// Starts an operator's request immediately and without any limit, because it must also work on a full node.
-    void admitOperation(Execution execution) {
-        register(execution);
-        operations.start(execution);
-    }
-
-    /// Requests the resources that the call requires, if any, and then a slot.
-    private Gate.Entry enter(Execution execution, Demands demands, int priority) {
-        if (demands.resources().isEmpty()) {
-            return takeSlot(execution, priority);
-        }
-        @Nullable String missing = reservations.missing(demands);
-        if (missing != null) {
-            execution.refuse(new Failure.NotStarted("node " + node + " has not as much of the resource " + missing
-                    + " as the " + demands.resources().get(missing) + " that are required"));
-            return Gate.Entry.SETTLED;
-        }
-        Gate.Entry entry = reservations.enter(execution, demands, priority);
-        return entry == Gate.Entry.RUN ? takeSlot(execution, priority) : entry;
-    }
-
-    private Gate.Entry takeSlot(Execution execution, int priority) {
-        return execution.isUngated() ? Gate.Entry.RUN : gate.enter(execution, priority);
-    }
-
-    /// Requests a slot for a call that has waited for resources and now holds them.
-    private void reserved(Execution execution) {
-        if (execution.isUngated() || gate.enterQueued(execution, execution.priority()) == Gate.Entry.RUN) {
-            start(execution);
-        } else {
-            checkWaiting(execution);
-        }
-    }
-
-    /// Ends a call that has just entered a queue, if a request to stop, a drain or a fence has missed it while it was
-    /// in none. Another thread does that, because its resources go to the next call, and so on.
-    static void checkWaiting(Execution execution) {
-        if (execution.isStopping()) {
-            Thread.startVirtualThread(execution::withdraw);
-            return;
-        }
-        @Nullable Failure refusal = execution.refusalToStart();
-        if (refusal != null) {
-            Thread.startVirtualThread(() -> execution.giveBack(refusal));
-        }
-    }
-
-    void admit(LocalExecution execution, CallOptions options) {
-        if (options.idempotencyKey().isPresent()
-                && !keyedOutcomes.isFirst(execution, options.idempotencyKey().get())) {
-            return;
-        }
-        Demands demands = Demands.of(options.placement());
-        while (true) {
-            switch (enter(execution, demands, execution.priority())) {
-                case RUN -> {
-                    startThread(execution);
-                    return;
-                }
-                case WAIT -> {
-                    execution.node.evictions().admitted(execution);
-                    return;
-                }
-                case FULL -> {
-                    if (!demands.resources().isEmpty()) {
-                        execution.refuse(execution.node.full());
-                        return;
-                    }
-                    awaitRoom();
-                }
-                case SETTLED -> {
-                    return;
-                }
-            }
-        }
-    }
-
-    /// Waits for room in the queue. This slows down a program that spawns calls faster than the node runs them.
-    /// An interrupt does not end the wait, but is kept for later code.
-    private void awaitRoom() {
-        @Nullable Execution running = Execution.currentOrNull();
-        if (running != null) {
-            running.blocked();
-        }
-        boolean interrupted = false;
-        while (true) {
-            try {
-                gate.awaitRoom();
-                break;
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (running != null) {
-            running.unblocked();
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /// Lends out the slot of a call whose function waits for another call. If several threads of the call wait,
-    /// the first one lends the slot.
-    void lendSlot(Execution execution) {
-        Family members = execution.family();
-        int before;
-        synchronized (members) {
-            if (!members.beginsToWait()) {
-                return;
-            }
-            before = execution.setBits(Lifecycle.BLOCKED);
-        }
-        if ((before & (Lifecycle.UNGATED | Lifecycle.RELEASED)) == 0) {
-            gate.leave();
-        }
-    }
-
-    /// Takes the slot of a call back when the last of its threads has stopped waiting, even if this exceeds
-    /// the limit.
-    void takeSlotBack(Execution execution) {
-        Family members = execution.family();
-        synchronized (members) {
-            if (!members.endsToWait()) {
-                return;
-            }
-            int before = execution.clearBits(Lifecycle.BLOCKED);
-            if ((before & (Lifecycle.UNGATED | Lifecycle.RELEASED)) == 0) {
-                gate.reenter();
-            }
-        }
-    }
-
-    /// Records that a call waits for a processor instead of running.
-    ///
-    /// @return whether it must give its slot back
-    boolean setAside(Execution execution) {
-        if (execution instanceof LocalExecution here) {
-            local.remove(here);
-        }
-        return gate.setAside(execution);
-    }
-
-    /// Starts a call that was set aside, and now holds a processor.
-    void resume(Execution execution) {
-        // Made first: if there is no memory after the slot is taken, only the rest may be repeated.
-        Runnable start = () -> startThread(execution);
-        Runnable check = () -> checkWaiting(execution);
-        ErrorGuard.untilMemory(gate.resume(execution) == Gate.Entry.RUN ? start : check);
-    }
-
-    /// Lets a call that holds a processor, but gets no slot, wait like a new one. It can then move to another node.
-    void requeue(Execution execution) {
-        if (gate.remove(execution)) {
-            processors.leave(execution);
-            ErrorGuard.untilMemory(execution::reportWaitForSlot); // first, so that its STARTED cannot overtake this
-            gate.requeue(execution);
-            checkWaiting(execution);
-        }
-    }
-
-    /// Starts a call that has waited and now holds a slot.
-    private void start(Execution execution) {
-        if (execution instanceof RemoteExecution remote && remote.ticket == null) { // else its caller has consented
-            try {
-                remote.askToProceed();
-            } catch (OutOfMemoryError e) {
-                ErrorGuard.untilMemory(remote::askToProceed); // else it would keep its slot for ever
-            }
-        } else {
-            startThread(execution);
-        }
-    }
-
-    void startThread(Execution execution) {
-        register(execution);
-        execution.start();
-    }
-
-    private void register(Execution execution) {
-        if (execution instanceof LocalExecution here) {
-            local.add(here);
-            here.node.evictions().admitted(here);
-        }
+    /// The state of the slots, for operators.
+    NodeLoad.Slots slots() {
+        return new NodeLoad.Slots(gate.limit(), gate.running(), gate.queued() + gate.aside(), gate.admitted());
     }
 
     // ---- tables of callers and calls
@@ -348,6 +119,17 @@ final class Executions {
         }
     }
 
+    /// Ends the copy of a task that waits under another connection of its caller, which has sent the task again.
+    ///
+    /// @return whether there is one, and it will never start
+    boolean replaceWaiting(CalleeSession current, long sequence) {
+        Origin origin = Origin.of(current.connection().peer().hello());
+        return sessions.stream()
+                .filter(each -> !each.equals(current)
+                        && Origin.of(each.connection().peer().hello()).equals(origin))
+                .anyMatch(each -> each.replaceWaiting(sequence));
+    }
+
     /// Removes a closed session that has no calls any more.
     void over(CalleeSession session) {
         sessions.remove(session);
@@ -362,7 +144,11 @@ final class Executions {
     /// All calls that run or wait.
     List<Execution> all() {
         List<Execution> all = new ArrayList<>(local.all());
-        Stream.of(gate.waiting(), processors.waitingCalls(), reservations.waiting(Integer.MAX_VALUE))
+        Stream.of(
+                        gate.waiting(),
+                        processors.waitingCalls(),
+                        reservations.waiting(Integer.MAX_VALUE),
+                        keyedOutcomes.waiting())
                 .flatMap(List::stream)
                 .filter(LocalExecution.class::isInstance)
                 .forEach(all::add);
@@ -381,7 +167,7 @@ final class Executions {
     /// Whether no call runs or waits, apart from the given one. While a call moves from the queue to its thread,
     /// it is in no table, but the gate counts it.
     boolean isIdle(@Nullable Execution but) {
-        if (gate.aside() != 0 || gate.queued() != 0 || gate.running() > (but == null || but.isUngated() ? 0 : 1)) {
+        if (gate.aside() != 0 || gate.queued() != 0 || gate.running() > (but == null || but.ungated ? 0 : 1)) {
             return false;
         }
         return but == null ? all().isEmpty() : all().stream().allMatch(but::equals);
@@ -389,12 +175,16 @@ final class Executions {
 
     /// One start of a caller. A node chooses its incarnation itself, but its name is authenticated, so a node
     /// cannot use up the task numbers of another one.
-    private record Origin(NodeId node, long incarnation) {}
+    private record Origin(NodeId node, long incarnation) {
+        static Origin of(Hello caller) {
+            return new Origin(caller.node(), caller.incarnation());
+        }
+    }
 
     /// The record of the tasks that were accepted from a caller.
     ReplayWindow replayWindow(Hello caller) {
         synchronized (windows) {
-            return windows.computeIfAbsent(new Origin(caller.node(), caller.incarnation()), _ -> new ReplayWindow());
+            return windows.computeIfAbsent(Origin.of(caller), _ -> new ReplayWindow());
         }
     }
 
@@ -441,7 +231,7 @@ final class Executions {
     int giveBack(Predicate<Execution> which, Failure why) {
         int given = 0;
         for (Execution each : all()) {
-            if (!each.isStarted() && which.test(each) && each.giveBack(why)) {
+            if (!each.isStarted() && which.test(each) && admission.giveBack(each, why)) {
                 given++;
             }
         }

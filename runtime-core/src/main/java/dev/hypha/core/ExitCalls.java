@@ -26,7 +26,7 @@ final class ExitCalls {
                 String message = each.function().name() + " has called System.exit at " + place + ", which ends node "
                         + each.node() + "; throw an exception instead, or run that code in a process of its own";
                 LOG.error("HYP-CALL-017 {}", message);
-                each.abandon(new Failure.Incompatible("HYP-CALL-017", message, true));
+                Endings.abandon(each, new Failure.Incompatible("HYP-CALL-017", message, true));
                 ended.add(each);
             });
         }

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.caller.CallerState;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.
@@ -10,20 +11,47 @@ import dev.hypha.NodeId;
 /// @param call the call, of which no attempt is under way
 /// @param failure how the attempt ended
 /// @param source the [CallerLink] or [LocalExecution] that was the target of the attempt
-record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Object source) {
+/// @param state the [CallerState] in which the attempt was
+record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Object source, long state) {
     private static final String ROOM_ELSEWHERE = "it waited, and another node has room";
 
     /// Takes a call out of this node's queue, so that it can run on another node.
     ///
     /// @return whether the call waited
     static boolean takeBack(LocalExecution waiting) {
-        return waiting.giveBack(new Failure.NotStarted(ROOM_ELSEWHERE));
+        return waiting.node.executions().admission().giveBack(waiting, new Failure.NotStarted(ROOM_ELSEWHERE));
+    }
+
+    /// What the rules need to know of a call.
+    static RetryDecision.Attempt progressOf(SpawnedCall<?> call) {
+        SpawnExtras more = call.known();
+        return new RetryDecision.Attempt(
+                call.call().retries(),
+                !call.isCancelRequested() && call.isIdempotent(),
+                call.attempt() - more.moves,
+                more.lostNodes().size());
     }
 
     /// Does what follows.
     void follow() {
+        if (call.call().retries().hasConditions() && !Thread.currentThread().isVirtual()) {
+            Thread.startVirtualThread(this::followOrEnd); // event loops do not run the program's code
+        } else {
+            followOrEnd();
+        }
+    }
+
+    private void followOrEnd() {
+        try {
+            decide();
+        } catch (RuntimeException | Error e) {
+            call.broke(e);
+        }
+    }
+
+    private void decide() {
         if (call.isCancelRequested() && !failure.mayHaveRun()) {
-            call.failCancelled();
+            call.fail(SpawnedCall.CANCELLED);
             return;
         }
         if (call.known().onlyNode != null && !failure.mayHaveRun()) {
@@ -40,21 +68,21 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             call.extras().lostWith(lost);
         }
         blameNode();
-        if (call.isQueuedThere()) {
+        if (source instanceof CallerLink && CallerState.isQueued(state)) {
             call.extras().placingUntilNanos = 0; // a node had accepted it, so an earlier wait for nodes is over
         }
         call.extras().needsSuccessor = source instanceof CallerLink link
                 && !link.isUsable()
                 && (isCutOff() || failure instanceof Failure.NotStarted)
                 && call.call().placement().rules().node().isEmpty();
-        RetryDecision.Attempt attempt = RetryDecision.Attempt.of(call);
+        RetryDecision.Attempt attempt = progressOf(call);
         switch (isCutOff() ? RetryDecision.ofCutOff(failure, where(), attempt) : RetryDecision.of(failure, attempt)) {
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
                     more.refusedBy(where());
                 }
-                more.lastRefusal = isCutOff() ? new Failure.NotStarted("node " + where() + " is draining") : failure;
+                more.lastRefusal = isCutOff() ? NodeParts.draining(where()) : failure;
                 more.fitsLater |=
                         source instanceof LocalExecution && failure instanceof Failure.Rejected && call.hasKey();
                 goElsewhere(more.lastRefusal);
@@ -70,6 +98,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
             case GOES_ON -> goOnElsewhere();
             case AGAIN -> {
                 call.extras().hasRun(failure);
+                call.placeAgain();
                 node.dispatcher().retry(call, failure);
             }
             case POISONED -> call.fail(new Failure.Poisoned(call.known().lostNodes()));
@@ -90,7 +119,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         boolean isBroken = failure instanceof Failure.Threw
                 || (failure instanceof Failure.Incompatible
                         && Abilities.Lack.of(failure) == null
-                        && !failure.code().equals(NodeUnits.MISSING)
+                        && !failure.code().equals(UnitOffers.MISSING)
                         && !failure.code().equals(NodeUnits.NO_FUNCTION));
         if (isBroken) {
             node.health().failed(call, where(), failure);
@@ -117,7 +146,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
     /// Whether the attempt has ended because this node took it back.
     private boolean isTakenBack() {
         return source instanceof CallerLink link
-                ? call.isTakenBack()
+                ? CallerState.phase(state) == CallerState.Phase.TAKEN_BACK
                         && (failure instanceof Failure.NotStarted
                                 || (!link.callee().reportsRoom()
                                         && failure instanceof Failure.Cancelled
@@ -138,8 +167,8 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
 
     /// Sends the same attempt to another node.
     private void goElsewhere(Failure why) {
-        call.goesNowhere();
-        call.tellRefused(why);
+        call.observer.refused(why);
+        call.placeAgain();
         node.dispatcher().dispatchAfter(call, 0);
     }
 
@@ -150,8 +179,9 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
         more.hasRun(failure);
         more.lastRefusal = failure;
         more.moves++;
-        call.goesAgain();
-        call.tellMigrated(failure);
+        more.attempt++;
+        call.observer.migrated(failure);
+        call.placeAgain();
         node.dispatcher().dispatchAfter(call, 0);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Removes the runtime's own frames from the stack of a function, so that a trace shows only the application.
 final class Frames {
-    private static final String HERE = Execution.class.getName();
+    private static final String HERE = Invocation.class.getName();
 
     private Frames() {}
 

@@ -40,7 +40,7 @@ final class FullHeap {
 
     /// @param counting lets the queue count a call that runs
     void halve(Execution failed, ProcessorQueue<Execution> queue, Consumer<Execution> counting, long now) {
-        if (failed.has(Lifecycle.SAW_FULL_HEAP)) {
+        if (failed.sawFullHeap) {
             return; // the limits are already halved for the calls that ran with this one
         }
         List<Execution> running = new ArrayList<>();
@@ -57,7 +57,7 @@ final class FullHeap {
         running.forEach(counting);
         Map<FunctionProfile, List<Execution>> functions =
                 running.stream().collect(Collectors.groupingBy(Execution::profile));
-        running.forEach(each -> each.setBits(Lifecycle.SAW_FULL_HEAP));
+        running.forEach(each -> each.sawFullHeap = true);
         Map<String, Integer> limits = new TreeMap<>();
         functions.forEach((function, calls) -> limits.put(
                 calls.getFirst().function().name(),

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// What the tasks of one function wait for on a node. It tells a slow function from one that waits for a slow one.
 ///
@@ -40,7 +39,7 @@ public record FunctionWaits(List<String> awaited, Duration longestOwnRun) {
     }
 
     private static boolean waitsForCalls(Execution execution) {
-        @Nullable Family family = execution.familyOrNull();
-        return execution.isBlocked() && family != null && family.hasChildren();
+
+        return execution.isBlocked() && execution.hasChildren();
     }
 }

@@ -23,7 +23,7 @@ final class FutureWaits {
     }
 
     void watch(Execution execution) {
-        if (!execution.has(Lifecycle.INLINE)) {
+        if (!execution.isInline()) {
             watched.add(execution);
         }
     }
@@ -48,8 +48,6 @@ final class FutureWaits {
     private static boolean waitsForChildren(Execution execution) {
         @Nullable Thread thread = execution.thread();
         @Nullable Object blocker = thread == null ? null : LockSupport.getBlocker(thread);
-        return blocker != null
-                && blocker.getClass().getName().equals(BLOCKER)
-                && execution.family().hasChildren();
+        return blocker != null && blocker.getClass().getName().equals(BLOCKER) && execution.hasChildren();
     }
 }

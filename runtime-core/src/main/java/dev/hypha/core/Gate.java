@@ -1,5 +1,8 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.QueuedCall;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// so that one of them starts the call. A running call that waits for another call lends out its slot, so that calls
 /// which wait for their children cannot fill the node and starve them. So does a call that is set aside
 /// because it waits for a processor.
-final class Gate {
+///
+/// @param <C> the type that represents calls
+final class Gate<C extends QueuedCall> {
     /// The result of a request for a slot.
     enum Entry {
         RUN,
@@ -49,14 +54,14 @@ final class Gate {
     private final int limit;
     private final int queueLimit;
     /// Starts a call that has waited and now holds a slot.
-    private final Consumer<Execution> starter;
+    private final Consumer<C> starter;
     /// [#TAKEN], [#LEFT] and [#QUEUED], each on its own cache line.
     private final AtomicLongArray counters = new AtomicLongArray(COUNTERS);
     /// Waiting calls of priority 0, which most calls have.
-    private final Queue<Execution> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<C> queue = new ConcurrentLinkedQueue<>();
 
-    private final ConcurrentSkipListSet<Prioritized> before = new ConcurrentSkipListSet<>();
-    private final ConcurrentSkipListSet<Prioritized> after = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Prioritized<C>> before = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Prioritized<C>> after = new ConcurrentSkipListSet<>();
     /// Whether there ever was a call of another priority. If not, the queues for those need not be checked.
     private volatile boolean prioritized;
 
@@ -81,13 +86,13 @@ final class Gate {
 
     private final int lentMax;
 
-    /// The number of further calls that are set aside, and [keep][Execution#keepsSlot] their slots in any case.
+    /// The number of further calls that are set aside, and [keep][QueuedCall#keepsSlot] their slots in any case.
     private final AtomicInteger asideWithSlot = new AtomicInteger();
 
     private final Object room = new Object();
     private volatile boolean someoneWaitsForRoom;
 
-    Gate(int limit, int queueLimit, Consumer<Execution> starter) {
+    Gate(int limit, int queueLimit, Consumer<C> starter) {
         this.limit = limit;
         this.queueLimit = queueLimit;
         this.starter = starter;
@@ -97,33 +102,38 @@ final class Gate {
     /// Requests a slot.
     ///
     /// @return [Entry#RUN] if the call has one, [Entry#WAIT] if a later [#leave] will start it
-    Entry enter(Execution execution, int priority) {
+    Entry enter(C execution, int priority) {
         return enter(execution, priority, queueLimit - lent());
     }
 
     /// Requests a slot for a call that has already waited for resources. The limit of the queue does not apply
     /// to it.
-    Entry enterQueued(Execution execution, int priority) {
+    Entry enterQueued(C execution, int priority) {
         return enter(execution, priority, Integer.MAX_VALUE);
     }
 
-    private Entry enter(Execution execution, int priority, int waitingMax) {
+    private Entry enter(C execution, int priority, int waitingMax) {
         if (counters.get(QUEUED) == 0 && tryTake()) {
-            return Entry.RUN;
+            return grant(execution);
         }
         if (counters.incrementAndGet(QUEUED) > waitingMax) {
             counters.decrementAndGet(QUEUED);
-            return tryTake() ? Entry.RUN : Entry.FULL;
+            return tryTake() ? grant(execution) : Entry.FULL;
         }
-        execution.setBits(Lifecycle.WAITING);
+        execution.state().waitFor(Wait.SLOT);
         if (priority == 0) {
             queue.add(execution);
         } else {
             prioritized = true;
-            (priority > 0 ? before : after).add(new Prioritized(execution, priority, arrivals.incrementAndGet()));
+            (priority > 0 ? before : after).add(new Prioritized<>(execution, priority, arrivals.incrementAndGet()));
         }
         startWaiting();
         return Entry.WAIT;
+    }
+
+    private Entry grant(C execution) {
+        execution.state().hold(CalleeState.SLOT);
+        return Entry.RUN;
     }
 
     private boolean tryTake() {
@@ -152,8 +162,9 @@ final class Gate {
     /// Passes the slot to a waiting call, or gives it back.
     void leave() {
         if (counters.get(QUEUED) > 0 && running() <= limit) {
-            @Nullable Execution next = poll();
+            @Nullable C next = poll();
             if (next != null) {
+                grant(next);
                 starter.accept(next);
                 return;
             }
@@ -165,15 +176,18 @@ final class Gate {
     }
 
     /// Takes a slot again that was lent out, even if this exceeds the limit.
-    void reenter() {
+    ///
+    /// @return false if the call is over, so that this thread must [#leave]
+    boolean reenter(C execution) {
         reentered.increment();
         counters.incrementAndGet(TAKEN);
+        return execution.state().hold(CalleeState.SLOT);
     }
 
     /// Counts a call that has a slot, and waits for a processor.
     ///
     /// @return whether it must [#leave]
-    boolean setAside(Execution execution) {
+    boolean setAside(C execution) {
         if (execution.keepsSlot()) {
             asideWithSlot.incrementAndGet();
             return false;
@@ -182,10 +196,10 @@ final class Gate {
     }
 
     /// Requests a slot for a call that was set aside, and now holds a processor. It goes before all others.
-    Entry resume(Execution execution) {
+    Entry resume(C execution) {
         if (execution.keepsSlot()) {
             asideWithSlot.decrementAndGet();
-            return Entry.RUN;
+            return grant(execution);
         }
         Entry entry = enterQueued(execution, Integer.MAX_VALUE);
         reentered.increment();
@@ -194,18 +208,18 @@ final class Gate {
     }
 
     /// Queues a call that has been [removed][#remove] after [#resume], before the others of its priority.
-    void requeue(Execution execution) {
+    void requeue(C execution) {
         int priority = execution.priority();
         before.removeIf(each -> each.execution.equals(execution));
         counters.incrementAndGet(QUEUED);
-        execution.setBits(Lifecycle.WAITING);
+        execution.state().waitFor(Wait.SLOT);
         ErrorGuard.untilMemory(() -> (priority >= 0 ? before : after)
-                .add(new Prioritized(execution, priority, Long.MIN_VALUE + arrivals.incrementAndGet())));
+                .add(new Prioritized<>(execution, priority, Long.MIN_VALUE + arrivals.incrementAndGet())));
         startWaiting();
     }
 
     /// Stops counting a call that was set aside.
-    void endAside(Execution execution) {
+    void endAside(C execution) {
         if (execution.keepsSlot()) {
             asideWithSlot.decrementAndGet();
             leave();
@@ -229,8 +243,9 @@ final class Gate {
 
     private void startWaiting() {
         while (counters.get(QUEUED) > 0 && tryTake()) {
-            @Nullable Execution next = poll();
+            @Nullable C next = poll();
             if (next != null) {
+                grant(next);
                 starter.accept(next);
             } else {
                 giveBack();
@@ -246,35 +261,35 @@ final class Gate {
     }
 
     /// Removes and returns the next call that still waits, or null.
-    private @Nullable Execution poll() {
+    private @Nullable C poll() {
         while (true) {
-            @Nullable Execution next = first();
+            @Nullable C next = first();
             if (next == null || stopsWaiting(next)) {
                 return next;
             }
         }
     }
 
-    private @Nullable Execution first() {
+    private @Nullable C first() {
         if (!prioritized) {
             return queue.poll();
         }
-        @Nullable Prioritized first = before.pollFirst();
+        @Nullable Prioritized<C> first = before.pollFirst();
         if (first != null) {
             return first.execution;
         }
-        @Nullable Execution next = queue.poll();
+        @Nullable C next = queue.poll();
         if (next != null) {
             return next;
         }
-        @Nullable Prioritized last = after.pollFirst();
+        @Nullable Prioritized<C> last = after.pollFirst();
         return last == null ? null : last.execution;
     }
 
     /// Removes a waiting call. Its entry in the queue is skipped, or cleared later.
     ///
     /// @return true if the call still waited; the caller of this method must then end it
-    boolean remove(Lifecycle execution) {
+    boolean remove(C execution) {
         if (!stopsWaiting(execution)) {
             return false;
         }
@@ -288,13 +303,13 @@ final class Gate {
     /// Clears the entries of calls that no longer wait. Otherwise these calls would stay in memory as long as no
     /// slot becomes free.
     private void clearLeftPlaces() {
-        queue.removeIf(each -> !each.has(Lifecycle.WAITING));
-        before.removeIf(each -> !each.execution.has(Lifecycle.WAITING));
-        after.removeIf(each -> !each.execution.has(Lifecycle.WAITING));
+        queue.removeIf(each -> !each.state().waitsFor(Wait.SLOT));
+        before.removeIf(each -> !each.execution.state().waitsFor(Wait.SLOT));
+        after.removeIf(each -> !each.execution.state().waitsFor(Wait.SLOT));
     }
 
-    private boolean stopsWaiting(Lifecycle execution) {
-        if (!execution.take(Lifecycle.WAITING)) {
+    private boolean stopsWaiting(C execution) {
+        if (!execution.state().leave(Wait.SLOT)) {
             return false;
         }
         counters.decrementAndGet(QUEUED);
@@ -307,11 +322,11 @@ final class Gate {
     }
 
     /// The calls that wait.
-    List<Execution> waiting() {
-        List<Execution> waiting = new ArrayList<>(queue);
+    List<C> waiting() {
+        List<C> waiting = new ArrayList<>(queue);
         before.forEach(each -> waiting.add(each.execution));
         after.forEach(each -> waiting.add(each.execution));
-        waiting.removeIf(each -> !each.has(Lifecycle.WAITING));
+        waiting.removeIf(each -> !each.state().waitsFor(Wait.SLOT));
         return waiting;
     }
 
@@ -329,9 +344,13 @@ final class Gate {
     /// checks periodically.
     private static final long ROOM_LOOK_MILLIS = 10;
 
-    /// The state of the slots, for operators.
-    NodeLoad.Slots slots() {
-        return new NodeLoad.Slots(limit, running(), queued() + aside(), counters.get(TAKEN) - reentered.sum());
+    int limit() {
+        return limit;
+    }
+
+    /// The number of calls that have taken a slot so far.
+    long admitted() {
+        return counters.get(TAKEN) - reentered.sum();
     }
 
     /// The number of slots that are free for new calls: none as long as a call waits.
@@ -342,14 +361,15 @@ final class Gate {
     /// Visits the waiting calls in the order in which they would start.
     ///
     /// @param goesOn returns whether to visit the next call
-    void look(Predicate<Execution> goesOn) {
-        Stream<Execution> calls = prioritized
+    void look(Predicate<C> goesOn) {
+        Stream<C> calls = prioritized
                 ? Stream.concat(Stream.concat(inOrder(before), queue.stream()), inOrder(after))
                 : queue.stream();
-        boolean unusedAll = calls.filter(each -> each.has(Lifecycle.WAITING)).allMatch(goesOn);
+        boolean unusedAll =
+                calls.filter(each -> each.state().waitsFor(Wait.SLOT)).allMatch(goesOn);
     }
 
-    private static Stream<Execution> inOrder(Set<Prioritized> calls) {
+    private Stream<C> inOrder(Set<Prioritized<C>> calls) {
         return calls.stream().map(each -> each.execution);
     }
 
@@ -362,9 +382,9 @@ final class Gate {
         return (int) counters.get(QUEUED);
     }
 
-    private record Prioritized(Execution execution, int priority, long arrival) implements Comparable<Prioritized> {
+    private record Prioritized<C>(C execution, int priority, long arrival) implements Comparable<Prioritized<C>> {
         @Override
-        public int compareTo(Prioritized other) {
+        public int compareTo(Prioritized<C> other) {
             int byPriority = Integer.compare(other.priority, priority);
             return byPriority != 0 ? byPriority : Long.compare(arrival, other.arrival);
         }

@@ -1,11 +1,14 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Outcome.Success;
+import dev.hypha.core.internal.callee.RunningCall;
+import dev.hypha.core.internal.support.Fields;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -17,22 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// The outcome of a spawned call, which is set once, and the threads and objects that wait for it.
 ///
 /// A call for which nobody waits yet needs no other object than this one. The waiters form a Treiber stack (IBM
-/// RJ 5118, 1986) in [#state]. The outcome replaces the stack by one compare-and-set, so that no waiter is missed. The
+/// RJ 5118, 1986) in [#state]. The outcome replaces the stack in one atomic step, so that no waiter is missed. The
 /// first waiter is usually a thread; it is stored directly, without a node of the stack.
 @SuppressWarnings("ReferenceEquality") // its constants are compared by identity
 abstract class Handle<R> implements JoinHandle<R> {
-    private static final VarHandle STATE;
+    private static final VarHandle STATE = Fields.handle(MethodHandles.lookup(), "state", Object.class);
 
     /// Represents a null result, because null means that there is no outcome yet.
     private static final Object NULL = new Object();
-
-    static {
-        try {
-            STATE = MethodHandles.lookup().findVarHandle(Handle.class, "state", Object.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
 
     /// Replaced at most once, before the call is placed.
     private Call<R> call;
@@ -64,28 +59,11 @@ abstract class Handle<R> implements JoinHandle<R> {
         call = call.in(version);
     }
 
-    /// Ends the call with a result.
+    /// Sets the outcome. Called once, by the thread that has ended the call.
     ///
-    /// @return false if it had already ended
-    final boolean succeed(@Nullable Object value) {
-        return end(value == null ? NULL : value);
-    }
-
-    /// Ends the call with a failure.
-    ///
-    /// @return false if it had already ended
-    final boolean fail(Failure failure) {
-        return !isDone() && end(new Failed<>(call, failure));
-    }
-
-    private boolean end(Object outcome) {
-        @Nullable Object waiting;
-        do {
-            waiting = state;
-            if (isOutcome(waiting)) {
-                return false;
-            }
-        } while (!STATE.compareAndSet(this, waiting, outcome));
+    /// @param outcome the result, or a [Failed]
+    protected final void publish(@Nullable Object outcome) {
+        @Nullable Object waiting = STATE.getAndSet(this, outcome == null ? NULL : outcome);
         ended();
         while (waiting != null) {
             if (waiting instanceof Thread thread) {
@@ -96,11 +74,16 @@ abstract class Handle<R> implements JoinHandle<R> {
             waiting = waiter.below();
             waiter.ended(this);
         }
-        return true;
     }
 
     /// Called once by the thread that ends the call, before the waiters are notified.
-    abstract void ended();
+    protected abstract void ended();
+
+    /// Whether the call has ended, and its function and all nested calls have stopped or are abandoned.
+    public abstract boolean isSettled();
+
+    /// Runs a quick action when the call is settled, at once if it is.
+    public abstract void whenSettled(Runnable action);
 
     @Override
     public final R join() throws InterruptedException {
@@ -121,20 +104,16 @@ abstract class Handle<R> implements JoinHandle<R> {
     @Override
     public final Optional<Outcome<R>> outcome(Duration timeout) throws InterruptedException {
         if (timeout.isPositive() && !isDone()) {
-            await(System.nanoTime() + saturatedNanos(timeout));
+            await(System.nanoTime() + TimeLimit.saturatedNanos(timeout));
         }
         return isDone() ? Optional.of(outcomeNow()) : Optional.empty();
-    }
-
-    static long saturatedNanos(Duration duration) {
-        return duration.compareTo(Duration.ofDays(36_500)) >= 0 ? Long.MAX_VALUE / 2 : duration.toNanos();
     }
 
     /// The outcome of a call that has ended.
     final Outcome<R> outcomeNow() {
         Object ended = state;
         if (ended instanceof Failed<?>) {
-            @SuppressWarnings("unchecked") // it was made in fail(), of this call
+            @SuppressWarnings("unchecked") // it was made of this call
             Failed<R> failed = (Failed<R>) ended;
             return failed;
         }
@@ -161,7 +140,7 @@ abstract class Handle<R> implements JoinHandle<R> {
         }
         Thread self = Thread.currentThread();
         push(self);
-        @Nullable Execution running = Execution.currentOrNull();
+        @Nullable RunningCall running = RunningCall.currentOrNull();
         if (running != null) {
             running.blocked();
         }
@@ -225,9 +204,9 @@ abstract class Handle<R> implements JoinHandle<R> {
 
     @Override
     public final CompletionStage<R> asStage() {
-        @Nullable Execution running = Execution.currentOrNull();
+        @Nullable RunningCall running = RunningCall.currentOrNull();
         if (running != null) {
-            running.node.futureWaits().watch(running);
+            running.usesFutures();
         }
         HandleStage<R> stage = new HandleStage<>();
         whenEnded(stage);

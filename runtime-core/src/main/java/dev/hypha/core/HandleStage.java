@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.spi.internal.NodeThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -64,8 +65,8 @@ final class HandleStage<R> extends CompletableFuture<R> implements Handle.Waiter
 
     /// Lends out the slot of the call that is about to wait, as `JoinHandle.join` does.
     private Lent lend() {
-        @Nullable Execution running = isDone() ? null : Execution.currentOrNull();
-        if (running == null || running.has(Lifecycle.INLINE)) {
+        @Nullable RunningCall running = isDone() ? null : RunningCall.currentOrNull();
+        if (running == null || running.isInline()) {
             return () -> {};
         }
         running.blocked();

@@ -1,13 +1,17 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.QueuedCall;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /// The calls of other nodes that arrive before the program of this node is ready for them. Their callers see them as
 /// queued, and so move them to nodes that have room.
-final class HeldCalls {
-    private final Set<RemoteExecution> held = new LinkedHashSet<>();
+///
+/// @param <C> the type that represents calls
+final class HeldCalls<C extends QueuedCall> {
+    private final Set<C> held = new LinkedHashSet<>();
     private final int limit;
     private volatile boolean holding;
 
@@ -26,7 +30,7 @@ final class HeldCalls {
     /// Holds a call, unless the node has become ready.
     ///
     /// @return RUN if the call is to be admitted as usual
-    synchronized Gate.Entry enter(RemoteExecution execution) {
+    synchronized Gate.Entry enter(C execution) {
         if (!holding) {
             return Gate.Entry.RUN;
         }
@@ -34,26 +38,26 @@ final class HeldCalls {
             return Gate.Entry.FULL;
         }
         held.add(execution);
-        execution.setBits(Lifecycle.HELD);
+        execution.state().waitFor(Wait.PROGRAM);
         return Gate.Entry.WAIT;
     }
 
     /// Removes a call.
     ///
     /// @return true if the call was still held; the caller of this method must then end it
-    synchronized boolean remove(Execution execution) {
-        execution.clearBits(Lifecycle.HELD);
+    synchronized boolean remove(C execution) {
+        execution.state().leave(Wait.PROGRAM);
         return held.remove(execution);
     }
 
     /// Stops holding calls.
     ///
     /// @return the calls that were held, in the order of their arrival
-    synchronized List<RemoteExecution> end() {
+    synchronized List<C> end() {
         holding = false;
-        List<RemoteExecution> released = List.copyOf(held);
+        List<C> released = List.copyOf(held);
         held.clear();
-        released.forEach(each -> each.clearBits(Lifecycle.HELD));
+        released.forEach(each -> each.state().leave(Wait.PROGRAM));
         return released;
     }
 }

@@ -21,10 +21,10 @@ final class Holdings {
 
     private void ofCaller(NodeParts node) {
         add("open calls", node.dispatcher().open().count());
-        add("pending calls", node.dispatcher().pending().size());
+        add("pending calls", node.dispatcher().pending().all().size());
         node.peers().links().forEach(link -> {
-            add("entries of links", link.calls().all().size());
-            add("load of links", link.outstanding());
+            add("links with entries", link.outgoing().isEmpty() ? 0 : 1);
+            add("load of links", link.outgoing().outstanding());
             ofConnection(link.connection());
         });
     }

@@ -1,25 +1,26 @@
 package dev.hypha.core;
 
 import dev.hypha.Call;
+import dev.hypha.Cancellation;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.WireReader;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt of a call that a library has stored. It runs on this node, and its first failure is its outcome.
 final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
-    private final NodeParts node;
+
     private final StoredRun run;
 
     HostedCall(Call<R> call, NodeParts node, long sequence, StoredRun run) {
         super(call, node, sequence, null, false);
-        this.node = node;
+
         this.run = run;
         List<Identity> callers = run.callers();
         if (!callers.isEmpty()) {
@@ -37,14 +38,17 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
         if (node.dispatcher().runHere(this) != null) {
             fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
         }
-        if (target() instanceof LocalExecution here && here.has(Lifecycle.WAITING | Lifecycle.RESERVING)) {
+        if (target() instanceof LocalExecution here
+                && (here.state().waitsFor(Wait.SLOT) || here.state().waitsFor(Wait.RESOURCES))) {
             returnToStore(here);
         }
     }
 
     /// Ends the call if it waits. If the process died meanwhile, nobody could prove that it had not started.
     void returnToStore(LocalExecution here) {
-        boolean unusedWaited = here.giveBack(new Failure.NotStarted("node " + node.id() + " has no room"));
+        boolean unusedWaited = node.executions()
+                .admission()
+                .giveBack(here, new Failure.NotStarted("node " + node.id() + " has no room"));
     }
 
     @Override
@@ -76,7 +80,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     @Override
     public void move() {
         if (target() instanceof LocalExecution here) {
-            boolean unusedFirst = here.move();
+            Stops.stop(here, Cancellation.Reason.MOVED);
         }
     }
 
@@ -90,10 +94,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
 
     @Override
     public boolean hasSpawned() {
-        return target() instanceof LocalExecution here
-                && Optional.ofNullable(here.familyOrNull())
-                        .filter(members -> !members.children().isEmpty())
-                        .isPresent();
+        return target() instanceof LocalExecution here && here.hasChildren();
     }
 
     @Override
@@ -102,13 +103,12 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
     }
 
     @Override
-    void ended() {
-        forgetTarget();
+    protected void ended() {
         known().release();
         try {
             run.ended(outcomeNow());
         } finally {
-            countEnd();
+            node.dispatcher().open().end();
         }
     }
 

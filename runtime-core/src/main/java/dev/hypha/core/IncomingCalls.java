@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.frames.CallNumbers;
 import dev.hypha.core.internal.frames.CallersTable;
+import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
@@ -49,7 +50,7 @@ final class IncomingCalls {
         this.executions = executions;
         this.window = node.executions().replayWindow(connection.peer().hello());
         this.plain = SpawnOptions.plain(callers.direct());
-        this.batch = new ReadBatch(node.executions());
+        this.batch = new ReadBatch(node.executions().admission());
     }
 
     /// Reserves the memory of a large call.
@@ -165,19 +166,16 @@ final class IncomingCalls {
             boolean isSmall,
             boolean isRead) {
         long id = execution.callId();
-        if (!function.needsSlot()) {
-            execution.setBits(Lifecycle.UNGATED);
-        }
-        execution.holds(takeShare(id));
-        execution.arrived(options.trace());
+        execution.share = takeShare(id);
+        execution.arrived(function, options.trace());
         executions.put(id, execution);
         if (!earlyCancels.isEmpty() && earlyCancels.remove(id)) {
-            execution.cancelUnstarted();
+            Endings.fail(execution, new Failure.Cancelled(false, false));
             return;
         }
         if (node.departure().isDraining()
                 && !function.isOperation()) { // since the check above: see [CalleeSession#settled]
-            execution.refuse(node.draining());
+            Endings.fail(execution, node.draining());
             return;
         }
         execution.startDeadline();
@@ -185,33 +183,30 @@ final class IncomingCalls {
                 && function.runsInline()
                 && !node.executions().held().isHolding()
                 && node.evictions().allow(options.demands());
-        if (mayRunInline && isRead && options.idempotencyKey().isEmpty()) { // one with a key may have to wait
-            runInline(execution, function);
-        } else if (mayRunInline) {
-            execution.setBits(Lifecycle.UNGATED); // it would need no slot on the event loop either
-            admit(execution);
-        } else if (function.isOperation()) {
-            node.executions().admitOperation(execution);
-        } else {
-            admit(execution);
+        execution.ungated |= mayRunInline; // it would need no slot on the event loop either
+        Admission admission = node.executions().admission();
+        if (function.isOperation() && !mayRunInline) {
+            admission.admitOperation(execution);
+            return;
         }
-    }
-
-    private void admit(RemoteExecution execution) {
-        switch (node.executions().admit(execution)) {
-            case RUN -> batch.add(execution);
-            case WAIT -> session.queued(execution);
-            case FULL -> execution.refuse(node.full());
-            case SETTLED -> {
-                return;
+        switch (admission.admit(execution)) {
+            case RUN -> {
+                if (mayRunInline && isRead) {
+                    runInline(execution, function);
+                } else {
+                    batch.add(execution);
+                }
             }
+            case WAIT -> session.queued(execution);
+            case FULL -> Endings.fail(execution, node.full());
+            case SETTLED -> {}
         }
-        node.evictions().admitted(execution);
     }
 
     private void runInline(RemoteExecution execution, BoundFunctions.Entry function) {
         long before = System.nanoTime();
-        execution.runInline();
+        execution.inline = true;
+        execution.run();
         function.ranInline(System.nanoTime() - before, execution.name());
     }
 
@@ -232,7 +227,9 @@ final class IncomingCalls {
             return function.unbound(node.id());
         }
         boolean first = window.firstTime(sequence);
-        if (!first && !(options.attempt() > 1 && function.descriptor().traits().idempotent())) {
+        if (!first
+                && !(options.attempt() > 1 && function.descriptor().traits().idempotent())
+                && !replacesCopy(sequence)) {
             return new Failure.Incompatible(
                     "HYP-CALL-009",
                     "node " + node.id()
@@ -240,6 +237,11 @@ final class IncomingCalls {
                     true);
         }
         return null;
+    }
+
+    /// Whether the earlier copy of a task has not started. It may have ended by itself during the search.
+    private boolean replacesCopy(long sequence) {
+        return node.executions().replaceWaiting(session, sequence) || window.firstTime(sequence);
     }
 
     private void refuse(IncomingFrame frame, Failure failure, boolean fitsLater) {
@@ -251,7 +253,7 @@ final class IncomingCalls {
         connection.consumed(frame.size());
     }
 
-    void onCancel(long id, boolean takenBack) {
+    void onCancel(long id, int flags) {
         if (numbers.isStillToCome(id)) {
             if (earlyCancels.size() >= EARLY_CANCELS_MAX) {
                 throw new WireException(
@@ -261,9 +263,14 @@ final class IncomingCalls {
             return;
         }
         @Nullable RemoteExecution execution = executions.get(id);
-        if (execution != null && takenBack) {
+        if (execution == null) {
+            return;
+        }
+        if ((flags & ControlFlags.CANCEL_TAKES_BACK) != 0) {
             execution.takeBack();
-        } else if (execution != null) {
+        } else if ((flags & ControlFlags.CANCEL_EXPIRED) != 0) {
+            execution.expire();
+        } else {
             execution.cancel();
         }
     }

@@ -59,12 +59,12 @@ public final class Inspection {
                         search.query().limit());
             }
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending()) {
+        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
             if (!each.isDone() && search.matchesPlacing(each, node.functions())) {
                 total++;
                 add(
                         oldest,
-                        new Found(null, each, each.pendingMillis()),
+                        new Found(null, each, PendingCalls.millisOf(each)),
                         search.query().limit());
             }
         }
@@ -85,7 +85,7 @@ public final class Inspection {
                 receiver.accept(new Found(each, null, 0).named(node));
             }
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending()) {
+        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
             if (!each.isDone() && all.matchesPlacing(each, node.functions())) {
                 receiver.accept(new Found(null, each, 0).named(node));
             }
@@ -135,7 +135,7 @@ public final class Inspection {
     ///
     /// @return its slots, process and functions
     public NodeLoad load() {
-        return new NodeLoad(node.executions().gate().slots(), NodeLoad.Machine.now(), loads(FunctionDescriptor::name));
+        return new NodeLoad(node.executions().slots(), NodeLoad.Machine.now(), loads(FunctionDescriptor::name));
     }
 
     private <K> Map<K, FunctionLoad> loads(Function<FunctionDescriptor<?, ?>, K> key) {
@@ -156,11 +156,11 @@ public final class Inspection {
         for (Execution each : node.executions().all()) {
             functions.merge(each.function().name(), FunctionActivity.of(each), FunctionActivity::plus);
         }
-        for (SpawnedCall<?> each : node.dispatcher().pending()) {
+        for (SpawnedCall<?> each : node.dispatcher().pending().all()) {
             if (!each.isDone()) {
                 functions.merge(
                         each.call().function().name(),
-                        FunctionActivity.queuedFor(each.pendingMillis()),
+                        FunctionActivity.queuedFor(PendingCalls.millisOf(each)),
                         FunctionActivity::plus);
             }
         }
@@ -169,7 +169,7 @@ public final class Inspection {
                 .forEach((name, ended) -> functions.merge(name, FunctionActivity.of(ended), FunctionActivity::plus));
         functions.keySet().removeIf(name -> !node.functions().isListed(name));
         return new NodeActivity(
-                node.executions().gate().slots(),
+                node.executions().slots(),
                 NodeLoad.Machine.now(),
                 node.certificateExpiry(),
                 node.history().count(),
@@ -181,7 +181,7 @@ public final class Inspection {
     /// @return its slots, process and functions
     public NodeTotals totals() {
         return new NodeTotals(
-                node.executions().gate().slots(),
+                node.executions().slots(),
                 NodeTotals.Usage.now(),
                 node.history().attempts());
     }
@@ -319,7 +319,7 @@ public final class Inspection {
                 .filter(LocalExecution.class::isInstance)
                 .map(each -> ((LocalExecution) each).spawned());
         return Stream.concat(
-                        Stream.concat(here, node.dispatcher().pending().stream()),
+                        Stream.concat(here, node.dispatcher().pending().all().stream()),
                         node.peers().spawned())
                 .filter(each -> !each.isDone());
     }
@@ -349,7 +349,7 @@ public final class Inspection {
     /// @param id the task
     /// @return an empty report if the task is not known
     public TaskReport describe(TaskId id) {
-        return new TaskReport(find(id).map(Execution::details), findSpawned(id).map(SpawnedCall::details));
+        return new TaskReport(find(id).map(Execution::details), findSpawned(id).map(SpawnDetails::of));
     }
 
     /// Counts the calls that a task has spawned.
@@ -358,7 +358,7 @@ public final class Inspection {
     /// @return empty if the task has spawned none here, or is neither here nor remembered
     public Optional<FanOut> fanOut(TaskId id) {
         return find(id).flatMap(execution -> Optional.ofNullable(execution.familyOrNull())
-                        .flatMap(family -> family.fanOut(execution.attempt(), execution.hasEnded())))
+                        .flatMap(family -> family.children().fanOut(execution.attempt(), execution.hasEnded())))
                 .or(() -> node.history().fanOutOf(id));
     }
 
@@ -370,7 +370,7 @@ public final class Inspection {
         Optional<SpawnedCall<?>> spawned = findSpawned(id);
         Optional<String> state = find(id).map(Waiting::describe);
         return new TaskReasons(
-                state.isPresent() ? state : spawned.flatMap(SpawnedCall::placing),
+                state.isPresent() ? state : spawned.flatMap(each -> each.known().waitsFor()),
                 spawned.map(call -> node.runtime().explain(call.call())));
     }
 
@@ -409,7 +409,7 @@ public final class Inspection {
             execution.get().cancel();
             return true;
         }
-        Optional<SpawnedCall<?>> placing = node.dispatcher().pending().stream()
+        Optional<SpawnedCall<?>> placing = node.dispatcher().pending().all().stream()
                 .filter(each -> each.id().equals(id) && !each.isDone())
                 .findFirst()
                 .map(each -> each);

@@ -1,8 +1,11 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.NodeId;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.nio.ByteBuffer;
@@ -35,11 +38,11 @@ final class KeyMemory {
 
     /// How the run of a key has ended.
     sealed interface Remembered {
-        /// Reports it as the outcome of another call.
+        /// Returns the result for another call.
         ///
-        /// @return null, or a failure if there is no result
+        /// @throws CallRefusedException with the failure, if there is no result
         @Nullable
-        Failure report(Execution repeated);
+        Object read(FunctionDescriptor<?, ?> function, ValueCodec values, NodeId node);
 
         /// The approximate memory that it takes.
         long bytes();
@@ -51,15 +54,12 @@ final class KeyMemory {
     @SuppressWarnings("ArrayRecordComponent") // nobody compares or changes it
     private record Result(byte[] encoded) implements Remembered {
         @Override
-        public @Nullable Failure report(Execution repeated) {
-            @Nullable Object value;
+        public @Nullable Object read(FunctionDescriptor<?, ?> function, ValueCodec values, NodeId node) {
             try {
-                value = repeated.function()
-                        .readResult(new WireReader(repeated.unit.values(), ByteBuffer.wrap(encoded)));
+                return function.readResult(new WireReader(values, ByteBuffer.wrap(encoded)));
             } catch (RuntimeException | Error e) {
-                return fail(repeated, OutcomeFrame.unreadableResult(repeated.function(), e));
+                throw new CallRefusedException(OutcomeFrame.unreadableResult(function, e));
             }
-            return repeated.succeeded(value);
         }
 
         @Override
@@ -75,23 +75,21 @@ final class KeyMemory {
 
     private record Failed(Failure failure, long bytes, int failedAttempt) implements Remembered {
         @Override
-        public Failure report(Execution repeated) {
-            return fail(repeated, failure);
+        public Object read(FunctionDescriptor<?, ?> function, ValueCodec values, NodeId node) {
+            throw new CallRefusedException(failure);
         }
     }
 
     private record Dropped(int failedAttempt) implements Remembered {
         @Override
-        public Failure report(Execution repeated) {
-            return fail(
-                    repeated,
-                    new Failure.Incompatible(
-                            "HYP-CALL-016",
-                            "a call of " + repeated.function().name() + " with this idempotency key has "
-                                    + (failedAttempt == 0 ? "succeeded" : "failed") + " on node " + repeated.node()
-                                    + ", which had no room to keep its outcome, and does not run it again; return less, give the"
-                                    + " node a larger heap, or use a new key",
-                            true));
+        public Object read(FunctionDescriptor<?, ?> function, ValueCodec values, NodeId node) {
+            throw new CallRefusedException(new Failure.Incompatible(
+                    "HYP-CALL-016",
+                    "a call of " + function.name() + " with this idempotency key has "
+                            + (failedAttempt == 0 ? "succeeded" : "failed") + " on node " + node
+                            + ", which had no room to keep its outcome, and does not run it again; return less, give the"
+                            + " node a larger heap, or use a new key",
+                    true));
         }
 
         @Override
@@ -104,16 +102,11 @@ final class KeyMemory {
         this.bytesMax = bytesMax;
     }
 
-    private static Failure fail(Execution repeated, Failure failure) {
-        repeated.failed(failure);
-        return failure;
-    }
-
     /// Encodes a result. Any thread may call this.
-    Remembered result(Execution first, @Nullable Object value) {
+    Remembered result(FunctionDescriptor<?, ?> function, ValueCodec values, @Nullable Object value) {
         try {
-            WireWriter out = new WireWriter(first.unit.values(), ByteBuffer.allocate(SMALL_BYTES_MAX));
-            OutcomeFrame.writeResult(first.function(), value, out);
+            WireWriter out = new WireWriter(values, ByteBuffer.allocate(SMALL_BYTES_MAX));
+            OutcomeFrame.writeResult(function, value, out);
             int size = out.buffer().position();
             return size > bytesMax
                     ? new Dropped(0)

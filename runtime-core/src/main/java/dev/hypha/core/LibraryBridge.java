@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
@@ -104,7 +105,7 @@ final class LibraryBridge implements NodeBridge {
             throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
         }
         SpawnedCall<R> spawned = new SpawnedCall<>(call, node, node.sequence().incrementAndGet(), null, false);
-        spawned.start(TimeLimit.NONE);
+        node.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
     }
 

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
@@ -85,7 +86,7 @@ final class LibraryCallHost implements CallHost {
     @Override
     public StoredRun.Control start(Call<?> call, StoredRun run) {
         HostedCall<?> hosted = new HostedCall<>(call, node, node.sequence().incrementAndGet(), run);
-        hosted.start(TimeLimit.NONE);
+        node.dispatcher().start(hosted, TimeLimit.NONE);
         return hosted;
     }
 

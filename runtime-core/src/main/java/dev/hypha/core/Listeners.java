@@ -1,9 +1,12 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
+import dev.hypha.TaskContext;
 import dev.hypha.spi.CallListener;
 import dev.hypha.spi.ExecutionListener;
+import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.OutcomeKind;
 import dev.hypha.spi.RuntimeEvent;
@@ -72,13 +75,13 @@ final class Listeners {
     /// Reports that a call is spawned.
     ///
     /// @return the listener of this call
-    CallListener spawned(SpawnedCall<?> call) {
+    CallListener spawned(JoinHandle<?> call) {
         return only == null
                 ? joined(each -> spawned(each, call), CallListener.NONE, JoinedCall::new)
                 : spawned(only, call);
     }
 
-    private CallListener spawned(RuntimeListener listener, SpawnedCall<?> call) {
+    private CallListener spawned(RuntimeListener listener, JoinHandle<?> call) {
         try {
             return listener.callSpawned(node, call);
         } catch (Throwable e) {
@@ -92,20 +95,23 @@ final class Listeners {
     /// @return the listener of this execution; null if no listener wants to follow it
     @SuppressWarnings("ReferenceEquality") // the constant is meant
     @Nullable
-    ExecutionListener arrived(ExecutionContext execution, @Nullable TraceContext caller) {
+    ExecutionObserver arrived(FunctionDescriptor<?, ?> function, TaskContext execution, @Nullable TraceContext caller) {
         Optional<TraceContext> from = Optional.ofNullable(caller);
         ExecutionListener listener = only == null
-                ? joined(each -> arrived(each, execution, from), ExecutionListener.NONE, JoinedExecution::new)
-                : arrived(only, execution, from);
+                ? joined(each -> arrived(each, function, execution, from), ExecutionListener.NONE, JoinedExecution::new)
+                : arrived(only, function, execution, from);
         return listener == ExecutionListener.NONE
                 ? null
-                : wantsTimes(listener) ? new TimedExecution(listener) : listener;
+                : new ExecutionObserver(wantsTimes(listener) ? new TimedExecution(listener) : listener);
     }
 
     private static ExecutionListener arrived(
-            RuntimeListener listener, ExecutionContext execution, Optional<TraceContext> from) {
+            RuntimeListener listener,
+            FunctionDescriptor<?, ?> function,
+            TaskContext execution,
+            Optional<TraceContext> from) {
         try {
-            return listener.callArrived(execution.function(), execution, from);
+            return listener.callArrived(function, execution, from);
         } catch (Throwable e) {
             failed(e);
             return ExecutionListener.NONE;

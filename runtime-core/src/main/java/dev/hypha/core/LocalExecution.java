@@ -4,6 +4,8 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.Demands;
@@ -11,7 +13,6 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
-import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,29 +29,6 @@ final class LocalExecution extends Execution {
         super(node, unit);
         this.spawned = spawned;
         this.arguments = arguments;
-    }
-
-    /// Returns the arguments of a call as a unit's function needs them.
-    @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
-    static Object argumentsFor(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
-        @Nullable EncodedArguments encoded = call.encoded;
-        if (encoded != null) { // it was on another node, and the program may have changed its arguments since
-            return encoded.decode(function, unit.values());
-        }
-        boolean hasCallersClasses =
-                unit.isClassPath() || function == call.call().function();
-        if (!hasCallersClasses || call.mayRunAgain()) {
-            call.saveArguments();
-        }
-        if (hasCallersClasses) {
-            @Nullable Object saved = call.known().arguments;
-            return saved != null
-                    ? saved
-                    : unit.isolation().arguments(call.call().function(), call.arguments());
-        }
-        WireWriter out = Isolation.writer(call.origin().values());
-        call.writeArguments(out, null);
-        return function.readArguments(new WireReader(unit.values(), out.buffer().flip()));
     }
 
     @Override
@@ -113,22 +91,20 @@ final class LocalExecution extends Execution {
             failed(failure);
             return failure;
         }
-        recordEnd(null);
+        Endings.record(this, null);
         node.health().succeeded(spawned, node.id());
-        @SuppressWarnings("unchecked") // the function made it for this call
-        SpawnedCall<Object> typed = (SpawnedCall<Object>) spawned;
-        typed.succeed(isolated);
+        spawned.succeed(isolated);
         return null;
     }
 
     @Override
     void failed(Failure failure) {
-        recordEnd(failure);
+        Endings.record(this, failure);
         spawned.attemptFailed(failure, this);
     }
 
     @Override
-    Demands demands() {
+    public Demands demands() {
         return Demands.of(spawned.call().placement());
     }
 
@@ -141,7 +117,7 @@ final class LocalExecution extends Execution {
     void reportWaitForProcessor() {
         if (spawned instanceof HostedCall<?> hosted) {
             hosted.returnToStore(this);
-        } else if (has(AWAITS_PROCESSOR)) {
+        } else if (state().waitsFor(Wait.PROCESSOR)) {
             node.balancing().queued(spawned, null);
         }
     }
@@ -153,6 +129,25 @@ final class LocalExecution extends Execution {
     }
 
     @Override
+    void confirmStart() {
+        if (!spawned.wins(CallerState.Event.START, this)) {
+            state().stop(spawned.isCancelRequested() ? Reason.CANCELLED : Reason.DEADLINE);
+        }
+    }
+
+    @Override
+    void reportNested(Children children) {
+        if (spawned.wins(CallerState.Event.NESTED_REMAIN, this)) {
+            children.whenSettled(spawned::nestedEnded);
+        }
+    }
+
+    @Override
+    String key() {
+        return spawned.call().options().idempotencyKey().orElse("");
+    }
+
+    @Override
     Duration timeout() {
         return spawned.timeout();
     }
@@ -160,7 +155,6 @@ final class LocalExecution extends Execution {
     @Override
     void forget() {
         node.executions().ended(this);
-        leaveUnit();
     }
 
     @Override
@@ -201,20 +195,22 @@ final class LocalExecution extends Execution {
     @Override
     @Nullable
     Checkpoint kept() {
-        return spawned.restored();
+        return spawned.known().restored;
     }
 
     @Override
     TaskDetails details() {
-        return details(
+        return TaskDetails.of(
+                this,
                 spawned.isDetached(),
                 spawned.parent(),
                 new TaskDetails.Checkpoints(
-                        spawned.restored() != null, spawned.checkpointBytes().isPresent()));
+                        spawned.known().restored != null,
+                        spawned.known().checkpointBytes().isPresent()));
     }
 
     @Override
-    int priority() {
+    public int priority() {
         return spawned.priority();
     }
 

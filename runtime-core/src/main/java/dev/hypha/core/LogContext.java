@@ -63,7 +63,9 @@ final class LogContext {
         MDC.put(FUNCTION, execution.function().name());
         MDC.put(NODE, execution.node().name());
         execution.name().ifPresent(name -> MDC.put(CALL, name));
-        execution.traceContext().ifPresent(trace -> MDC.put(TRACE, trace.traceId()));
+        if (execution.observer() instanceof ExecutionObserver observer) {
+            observer.traceContext().ifPresent(trace -> MDC.put(TRACE, trace.traceId()));
+        }
         try {
             return action.get();
         } finally {

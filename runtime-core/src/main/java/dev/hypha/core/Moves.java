@@ -78,8 +78,9 @@ final class Moves {
             @Nullable CallerLink link = each.link;
             if (link != null && link.callee().rooms().isAnyFull()) {
                 Patience patience = new Patience(FAILURES_MAX);
-                boolean unusedAll =
-                        link.calls().look(call -> !call.isQueuedThere() || move(call, link) || patience.lasts());
+                boolean unusedAll = link.outgoing()
+                        .calls()
+                        .look(call -> !call.isQueuedThere() || move(call, link) || patience.lasts());
             }
         }
         Patience patience = new Patience(FAILURES_MAX);

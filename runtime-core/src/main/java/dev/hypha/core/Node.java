@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.DrainReport;
@@ -97,7 +98,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     /// Starts the calls that wait because of [#holdCalls], and later ones as usual.
     public void acceptCalls() {
-        parts.executions().acceptHeld();
+        parts.executions().admission().acceptHeld();
     }
 
     private static Node start(NodeSpec spec, boolean unready) {
@@ -194,7 +195,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param scope the time limit of the scope
     <R> Handle<R> spawn(Call<R> call, TimeLimit scope) {
         SpawnedCall<R> spawned = newCall(call, false);
-        spawned.start(scope);
+        parts.dispatcher().start(spawned, scope);
         return spawned;
     }
 
@@ -207,14 +208,14 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     public <R> JoinHandle<R> spawnFor(Identity user, Call<R> call) {
         SpawnedCall<R> spawned = newCall(call, false);
         spawned.extras().callers = Callers.of(spawned.callers().identities(), user);
-        spawned.start(TimeLimit.NONE);
+        parts.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
     }
 
     @Override
     public TaskId detach(Call<?> call) {
         SpawnedCall<?> spawned = newCall(call, true);
-        spawned.start(TimeLimit.NONE);
+        parts.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned.id();
     }
 
@@ -226,12 +227,11 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         long number = parts.sequence().incrementAndGet();
         @Nullable Execution parent = Execution.currentOrNull();
         @Nullable Listeners listeners = parts.events().listeners();
-        if (listeners == null) {
-            return new SpawnedCall<>(call, parts, number, parent, detached);
+        SpawnedCall<R> spawned = new SpawnedCall<>(call, parts, number, parent, detached);
+        if (listeners != null) {
+            spawned.observer = new SpawnObserver(listeners.spawned(spawned));
         }
-        ObservedSpawn<R> observed = new ObservedSpawn<>(call, parts, number, parent, detached);
-        observed.observe(listeners);
-        return observed;
+        return spawned;
     }
 
     @Override
@@ -241,7 +241,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public <R> JoinScope<R> scope(int window) {
-        return new Scope<>(this, window);
+        return new Scope<>(this, this::spawn, window, spec.options().cancelGrace());
     }
 
     @Override
@@ -406,7 +406,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.timers().close();
         parts.executions().processors().close();
         Carriers.release();
-        parts.dispatcher().nodeClosed();
+        parts.dispatcher().pending().nodeClosed();
         parts.peers().undecided().look();
         whenFreed.run();
         @Nullable Listeners known = parts.events().listeners();

@@ -192,7 +192,11 @@ final class NodeParts {
 
     /// The failure of calls that this node does not start because it drains.
     Failure draining() {
-        return new Failure.NotStarted("node " + id() + " is draining");
+        return draining(id());
+    }
+
+    static Failure draining(NodeId node) {
+        return new Failure.NotStarted("node " + node + " is draining");
     }
 
     /// The failure of calls for which this node has no room.

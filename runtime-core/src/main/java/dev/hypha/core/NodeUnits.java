@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The units of one node: those that it has installed, and the versions that it offers to its callers. Thread safe.
 final class NodeUnits implements UnitHost {
-    /// The code of a refusal after which another node may have the version.
-    static final String MISSING = "HYP-UNIT-001";
 
     static final String NO_FUNCTION = "HYP-UNIT-002";
 
@@ -98,7 +96,9 @@ final class NodeUnits implements UnitHost {
         return offers.has(version)
                 ? node.full()
                 : new Failure.Incompatible(
-                        MISSING, "node " + node.id() + " " + offers.whyNot(version) + "; see 'hypha unit ls'", false);
+                        UnitOffers.MISSING,
+                        "node " + node.id() + " " + offers.whyNot(version) + "; see 'hypha unit ls'",
+                        false);
     }
 
     /// Returns why a unit cannot run a function, or null if it can.
@@ -202,7 +202,7 @@ final class NodeUnits implements UnitHost {
             if (view.isOffered(version)) {
                 return version;
             } else if (!view.mayChangeSoon() || System.nanoTime() - until >= 0) {
-                throw new IllegalStateException(MISSING + " " + view.whyNowhere(version));
+                throw new IllegalStateException(UnitOffers.MISSING + " " + view.whyNowhere(version));
             }
             Thread.sleep(PAUSE);
         }
@@ -226,7 +226,7 @@ final class NodeUnits implements UnitHost {
             if (entered != null) {
                 return entered;
             } else if ((isComplete && !offers.has(version)) || node.departure().isClosed()) {
-                throw new IllegalStateException(MISSING + " node " + node.id() + " " + offers.whyNot(version)
+                throw new IllegalStateException(UnitOffers.MISSING + " node " + node.id() + " " + offers.whyNot(version)
                         + "; select workers that 'hypha unit describe " + version + "' lists");
             }
             Thread.sleep(PAUSE);

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.PeerInfo;
@@ -43,10 +44,10 @@ final class OrphanedCalls {
 
     /// Takes a call out of its queue, if it waits in one.
     void add(RemoteExecution execution) {
-        if (execution.has(Lifecycle.ADOPTED) || !execution.suspend()) {
+        if (execution.adopted || !node.executions().admission().suspend(execution)) {
             return;
         }
-        execution.setBits(Lifecycle.ORPHANED);
+
         Verdict known;
         synchronized (this) {
             // libraries start their tasks again themselves
@@ -104,22 +105,25 @@ final class OrphanedCalls {
     }
 
     private void follow(Verdict known, RemoteExecution execution) {
-        if (!execution.take(Lifecycle.ORPHANED)) {
+        if (!execution.state().leave(Wait.VERDICT)) {
             return; // it was cancelled meanwhile
         }
         if (known == Verdict.RUN_ALL
                 || (known == Verdict.RUN_IDEMPOTENT
                         && execution.function().traits().idempotent())) {
-            execution.setBits(Lifecycle.ADOPTED);
+            execution.adopted = true;
             if (mayReturn) {
                 node.executions()
                         .replayWindow(caller.hello())
                         .keep(execution.id().sequence());
             }
-            node.executions().admitAgain(execution);
+            node.executions().admission().admitAgain(execution);
         } else {
-            execution.refuse(new Failure.NotStarted("the connection to its caller "
-                    + caller.hello().node() + " ended while it waited here, and that node may have placed it again"));
+            Endings.fail(
+                    execution,
+                    new Failure.NotStarted(
+                            "the connection to its caller " + caller.hello().node()
+                                    + " ended while it waited here, and that node may have placed it again"));
         }
     }
 }

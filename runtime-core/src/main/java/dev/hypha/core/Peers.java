@@ -221,12 +221,12 @@ public final class Peers {
 
     /// The unfinished calls at other nodes.
     Stream<SpawnedCall<?>> spawned() {
-        return links().flatMap(link -> link.calls().all().stream());
+        return links().flatMap(link -> link.outgoing().calls().all().stream()).filter(call -> !call.isDone());
     }
 
     /// The number of unfinished calls at other nodes.
     int outstanding() {
-        return links().mapToInt(link -> link.calls().all().size()).sum();
+        return (int) spawned().count();
     }
 
     // ---- called by membership

@@ -79,7 +79,7 @@ final class PlacementReasons {
                     .mapToObj(admitted::candidate)
                     .toList();
             return new Failure.Incompatible(
-                    NodeUnits.MISSING, UnitView.whyNot(workers, call.unit().get()), false);
+                    UnitOffers.MISSING, UnitView.whyNot(workers, call.unit().get()), false);
         }
         List<NodeId> without = new ArrayList<>();
         List<NodeId> unbound = new ArrayList<>();

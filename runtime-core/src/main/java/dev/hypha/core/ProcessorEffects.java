@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.Effects;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.util.HashSet;
@@ -28,8 +29,8 @@ final class ProcessorEffects implements Effects<Execution> {
 
     @Override
     public void start(Execution call) {
-        call.clearBits(Lifecycle.AWAITS_PROCESSOR);
-        due.add(() -> node.executions().resume(call));
+        call.state().leave(Wait.PROCESSOR);
+        due.add(() -> node.executions().admission().resume(call));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import java.util.Optional;
 
 /// Whether a call uses a processor at one moment. Calls that wait for a slot, for resources or for a node have none of
@@ -13,12 +14,12 @@ public enum ProcessorUse {
     WAITS_FOR_PROCESSOR;
 
     static Optional<ProcessorUse> of(Execution execution) {
-        if (execution.has(Lifecycle.AWAITS_PROCESSOR)) {
+        if (execution.state().waitsFor(Wait.PROCESSOR)) {
             return Optional.of(WAITS_FOR_PROCESSOR);
         }
         if (!execution.isStarted()) {
             return Optional.empty();
         }
-        return Optional.of(!execution.isBlocked() && execution.isComputing() ? COMPUTES : WAITS_BY_ITSELF);
+        return Optional.of(!execution.isBlocked() && Sampling.isComputing(execution) ? COMPUTES : WAITS_BY_ITSELF);
     }
 }

@@ -1,5 +1,7 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.ProcessorQueue;
 import dev.hypha.core.internal.scheduling.Ticket;
@@ -91,7 +93,7 @@ final class Processors {
     /// @return false if the call waits, and is started again later
     /// @throws CallRefusedException if it does not want to wait
     boolean admits(Execution call) {
-        if (call.ticket != null || call.has(Lifecycle.INLINE | Lifecycle.UNGATED | Lifecycle.ANY_STOPPED)) {
+        if (call.ticket != null || call.ungated || call.isStopping()) {
             return true;
         }
         FunctionProfile function = call.profile();
@@ -108,7 +110,7 @@ final class Processors {
             throw new CallRefusedException(node.full());
         }
         if (request.entry == Gate.Entry.WAIT) {
-            Executions.checkWaiting(call);
+            node.executions().admission().checkWaiting(call);
         }
         return request.entry == Gate.Entry.RUN;
     }
@@ -132,14 +134,16 @@ final class Processors {
             }
             call.ticket = ticket;
             if (queue.tryStart(ticket, now)) {
-                call.clearBits(Lifecycle.AWAITS_PROCESSOR); // if this step is repeated
+                call.state().leave(Wait.PROCESSOR); // if this step is repeated
+                call.state().hold(CalleeState.SLOT);
                 entry = Gate.Entry.RUN;
             } else if (call.demands().rejecting() && call.declaredProcessors() > 0) {
                 entry = Gate.Entry.FULL;
             } else {
-                call.setBits(Lifecycle.AWAITS_PROCESSOR); // first, as another thread may perform the effects at once
+                call.state().release(CalleeState.SLOT); // the gate counts it among those that are set aside
+                call.state().waitFor(Wait.PROCESSOR); // first, as another thread may perform the effects at once
                 queue.enqueue(ticket, now);
-                lendsSlot = node.executions().setAside(call);
+                lendsSlot = node.executions().admission().setAside(call);
                 entry = Gate.Entry.WAIT;
             }
         }
@@ -156,9 +160,9 @@ final class Processors {
     }
 
     /// Whether a call has asked for a processor, and its caller takes it for started.
-    synchronized boolean hasConsent(Execution call) {
+    synchronized boolean hasConsent(RemoteExecution call) {
         @Nullable Ticket<Execution> ticket = call.ticket;
-        return ticket != null && (queue.hasConsent(ticket) || !call.has(Lifecycle.WAIT_TOLD));
+        return ticket != null && (queue.hasConsent(ticket) || !call.waitTold);
     }
 
     /// Removes a waiting call.
@@ -166,11 +170,11 @@ final class Processors {
     /// @return true if the call still waited; the caller of this method must then end it
     boolean remove(Execution call) {
         synchronized (this) {
-            if (!call.has(Lifecycle.AWAITS_PROCESSOR)) {
+            if (!call.state().waitsFor(Wait.PROCESSOR)) {
                 return false;
             }
             drop(call, System.nanoTime());
-            call.clearBits(Lifecycle.AWAITS_PROCESSOR);
+            call.state().leave(Wait.PROCESSOR);
         }
         node.executions().gate().endAside(call);
         leave(call);
@@ -272,11 +276,11 @@ final class Processors {
         change(now -> {
             found.teach(queue);
             found.toWatch().forEach(each -> watch(each, now - found.nanos(), now));
-            queue.sample(Execution::activity, now);
+            queue.sample(Sampling::activity, now);
             queue.raiseHeapLimits(JvmReadings.OF_THIS_JVM.heapHasRoom(), now);
         });
         stuck.look(abandonedNow());
-        lateToBegin().forEach(node.executions()::requeue);
+        lateToBegin().forEach(node.executions().admission()::requeue);
     }
 
     private synchronized List<Execution> lateToBegin() {
@@ -286,7 +290,7 @@ final class Processors {
     private void sampleEarly() {
         change(now -> {
             isSampleScheduled = false;
-            queue.sample(Execution::activity, now);
+            queue.sample(Sampling::activity, now);
         });
     }
 
@@ -335,7 +339,7 @@ final class Processors {
 
     /// How many calls of its function may run since the heap was full, if a call waits for that reason.
     synchronized OptionalInt heapLimit(Execution call) {
-        return call.has(Lifecycle.AWAITS_PROCESSOR) ? queue.reachedHeapLimit(call.profile()) : OptionalInt.empty();
+        return call.state().waitsFor(Wait.PROCESSOR) ? queue.reachedHeapLimit(call.profile()) : OptionalInt.empty();
     }
 
     /// How many stored calls of a function the node should start now.

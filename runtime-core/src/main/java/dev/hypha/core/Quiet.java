@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -15,7 +16,7 @@ final class Quiet {
     ///
     /// @return whether it did within `timeout`
     static boolean await(Duration timeout, BooleanSupplier quiet) throws InterruptedException {
-        long end = System.nanoTime() + Handle.saturatedNanos(timeout);
+        long end = System.nanoTime() + TimeLimit.saturatedNanos(timeout);
         while (!quiet.getAsBoolean()) {
             if (System.nanoTime() - end >= 0) {
                 return false;

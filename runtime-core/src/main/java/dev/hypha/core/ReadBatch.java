@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /// Starts the calls that arrive in one read of a connection, after all its frames are read. Used only by the event
 /// loop.
 final class ReadBatch {
-    private final Executions executions;
+    private final Admission admission;
     private @Nullable RemoteExecution first;
     private List<RemoteExecution> more = new ArrayList<>();
 
-    ReadBatch(Executions executions) {
-        this.executions = executions;
+    ReadBatch(Admission admission) {
+        this.admission = admission;
     }
 
     void add(RemoteExecution execution) {
@@ -31,13 +31,13 @@ final class ReadBatch {
             return;
         }
         if (more.isEmpty()) {
-            executions.startThread(head);
+            admission.startThread(head);
         } else {
             List<RemoteExecution> rest = more;
             List<RemoteExecution> next = new ArrayList<>(rest.size());
             Thread.startVirtualThread(() -> {
-                executions.startThread(head);
-                rest.forEach(executions::startThread);
+                admission.startThread(head);
+                rest.forEach(admission::startThread);
             });
             more = next;
         }

@@ -1,40 +1,33 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.CheckpointFrame;
-import dev.hypha.core.internal.frames.ControlFlags;
-import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
-import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
-import dev.hypha.spi.WireException;
-import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
-import dev.hypha.transport.FrameType;
-import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
-import dev.hypha.transport.OutgoingBody;
-import dev.hypha.transport.OutgoingFrame;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// A call that another node spawned. When it has ended, the same object is the frame that carries its outcome.
-final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.Entry {
-    /// The length of strings that fit into any frame.
-    private static final int SHORT_CHARS_MAX = 1_000;
+/// A call that another node spawned.
+final class RemoteExecution extends Execution implements IdRing.Entry {
 
     private final CalleeSession session;
     private final FunctionDescriptor<?, ?> function;
@@ -45,24 +38,38 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     /// The arguments, or a [RetainedBody] that must still be decoded.
     private @Nullable Object arguments;
-    /// The credit that the frame used. It is given back when the call starts or ends.
-    private int credit;
+    /// The size of its frame.
+    final int credit;
     /// The memory of a large call. It is held until the outcome is sent, as results are often as large.
-    private CallMemory.@Nullable Share share;
+    CallMemory.@Nullable Share share;
 
     private @Nullable Future<?> deadlineTimer;
-    /// The result, or an [OutgoingBody] that contains it in encoded form. No function can return an object of
-    /// that class.
-    private @Nullable Object result;
 
-    private @Nullable Failure failure;
     private volatile Progress progress = Progress.NONE;
     private volatile boolean progressUnsent;
     /// The checkpoint from which the call started, and those that it has sent since; null for calls
     /// without checkpoints.
     private volatile @Nullable CheckpointFrame checkpoints;
 
-    @SuppressWarnings("ReferenceEquality") // the constant is meant
+    /// Whether the call has lost its caller, and starts without PROCEED.
+    volatile boolean adopted;
+
+    /// Whether its caller has sent it again, over another connection.
+    volatile boolean replaced;
+
+    /// Whether its caller has taken it back. It may have been between two queues then.
+    private volatile boolean takenBack;
+
+    /// Whether it is in the [CallNews].
+    volatile boolean hasNews;
+
+    // What the caller was told, for the StartConsent.
+    volatile boolean waitTold;
+    boolean startTold;
+    boolean seenRunning;
+
+    private boolean warned;
+
     RemoteExecution(
             CalleeSession session,
             Unit unit,
@@ -75,7 +82,9 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         super(session.node(), unit);
         this.session = session;
         this.function = function;
-        this.deadlineNanos = options.timeoutNanos() == 0 ? 0 : deadline(options.timeoutNanos());
+        this.deadlineNanos = options.timeoutNanos() == 0
+                ? 0
+                : TimeLimit.of(Duration.ofNanos(options.timeoutNanos())).untilNanos();
         this.callId = callId;
         this.sequence = sequence;
         this.options = options;
@@ -84,14 +93,6 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (options.checkpoint() != null) {
             this.checkpoints = new CheckpointFrame(session.connection(), callId, options.checkpoint());
         }
-        if (options.demands() != Demands.NONE) {
-            family().demands(options.demands());
-        }
-    }
-
-    private static long deadline(long timeoutNanos) {
-        long at = System.nanoTime() + Math.min(timeoutNanos, Long.MAX_VALUE / 2);
-        return at == 0 ? 1 : at;
     }
 
     @Override
@@ -111,8 +112,12 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     Object takeArguments() {
-        giveCreditBack();
-        Object taken = arguments;
+        int held = state().release(CalleeState.ARGUMENTS | CalleeState.CREDIT);
+        freeFrame(held & CalleeState.CREDIT);
+        if ((held & CalleeState.ARGUMENTS) == 0) {
+            throw new IllegalStateException(id() + " was abandoned before it had its arguments");
+        }
+        Object taken = Objects.requireNonNull(arguments);
         arguments = null;
         if (taken instanceof RetainedBody retained) {
             try (retained) {
@@ -121,78 +126,37 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
                 throw new CallRefusedException(OutcomeFrame.unreadable(function, e));
             }
         }
-        if (taken == null) {
-            throw new IllegalStateException("the arguments of " + id() + " were taken before");
-        }
+
         return taken;
     }
 
-    /// Takes over the memory that was reserved for the call, before the call is admitted.
-    void holds(CallMemory.@Nullable Share reserved) {
-        share = reserved;
-    }
-
-    private void dropArguments() {
-        giveCreditBack();
-        if (arguments instanceof RetainedBody retained) {
+    @Override
+    void freeFrame(int what) {
+        if ((what & CalleeState.CREDIT) != 0) {
+            session.connection().consumed(credit);
+        }
+        if ((what & CalleeState.ARGUMENTS) != 0 && arguments instanceof RetainedBody retained) {
             arguments = null;
             retained.close();
-        }
-    }
-
-    private void giveCreditBack() {
-        int giving = credit;
-        if (giving != 0) {
-            credit = 0;
-            session.connection().consumed(giving);
         }
     }
 
     @Override
     @Nullable
     Failure succeeded(@Nullable Object value) {
-        dropArguments(); // a call that gets the result of another has not taken them
-        if (InlineValues.writesResult(function, unit.valuesFor(session.agreed()))
-                && (isSurelyEncodable(value) || !isWatched())) {
-            result = value;
-        } else {
-            OutgoingBody encoded = session.connection().newBody();
-            try {
-                OutcomeFrame.writeResult(function, value, unit.writer(encoded, session.agreed()));
-                result = encoded;
-            } catch (OutOfMemoryError e) {
-                encoded.close();
-                failure = failureOf(e); // another node may have the memory
-            } catch (RuntimeException | Error e) {
-                encoded.close();
-                failure = OutcomeFrame.unencodable(function, e);
-            }
-        }
-        recordEnd(failure);
-        session.connection().send(this);
+        OutgoingOutcome outcome = new OutgoingOutcome(this, null);
+        @Nullable Failure failure = outcome.setResult(value);
+        Endings.record(this, failure);
+        session.managed().sendWithoutWaiting(outcome);
         if (manyFollow) {
             session.flushSoon();
         }
         return failure;
     }
 
-    /// Whether this node also observes the outcome. If so, the result is encoded before the outcome is reported,
-    /// because code of the result's class may throw an exception.
-    private boolean isWatched() {
-        return isObserved() || CallRecorder.isOn();
-    }
-
-    private static boolean isSurelyEncodable(@Nullable Object value) {
-        return value == null
-                || value instanceof Number
-                || value instanceof Boolean
-                || (value instanceof String text && text.length() <= SHORT_CHARS_MAX);
-    }
-
     @Override
     void failed(Failure why) {
-        dropArguments();
-        if (!why.mayHaveRun()) {
+        if (!why.mayHaveRun() && !replaced) {
             session.forgetTask(sequence);
         }
         @Nullable CheckpointFrame made = checkpoints;
@@ -202,75 +166,37 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         if (why instanceof Failure.Moved) {
             node.executions().moved();
         }
-        failure = why;
-        recordEnd(why);
+        Endings.record(this, why);
         if (detached() && why.mayHaveRun() && !(why instanceof Failure.Moved)) {
             session.sentFailures().add(this, why); // first: the session may close after the next check
         }
         if (session.isClosed() || (why.mayHaveRun() && !session.knows(Features.ORPHANS))) {
             warnIfDetached(why); // its caller is gone, or is older and does not
         }
-        session.connection().send(this);
+        session.managed().sendWithoutWaiting(new OutgoingOutcome(this, why));
     }
 
-    @Override
-    public void writeTo(FrameWriter out) {
-        if (share != null) {
-            out.whenSent(share::release);
-        }
-        @Nullable Failure why = failure;
-        if (why != null) {
-            OutcomeFrame.writeFailure(callId, why, session.knows(Features.KINDS), out);
-            if (why instanceof Failure.Threw threw && session.knows(Features.KINDS) && session.knows(Features.FIELDS)) {
-                ThrownFields.write(threw.thrown(), out);
-            } else if (why instanceof Failure.Rejected && !idempotencyKey().isEmpty()) {
-                out.writeBoolean(true); // it fits later, and must not run on another node
-            }
-            return;
-        }
-        out.begin(FrameType.OUTCOME, OutcomeFrame.SUCCESS, callId);
-        if (result instanceof OutgoingBody encoded) {
-            result = null;
-            out.append(encoded);
-            encoded.close();
-        } else {
-            OutcomeFrame.writeResult(function, result, unit.writer(out, session.agreed()));
-        }
-    }
-
-    @Override
-    public int queuedBytes() {
-        return result instanceof OutgoingBody encoded ? encoded.size() : 0;
-    }
-
-    /// The small results of a batch of short calls share their writes.
-    @Override
-    public boolean mayWait() {
-        return manyFollow && failure == null && queuedBytes() <= SHORT_CHARS_MAX;
-    }
-
-    @Override
-    public void dropped(CloseReason reason) {
-        if (share != null) {
-            share.release();
-        }
-        if (result instanceof OutgoingBody encoded) {
-            result = null;
-            encoded.close();
-        }
-        @Nullable Failure unsent = failure;
-        if (reason.kind() == CloseReason.Kind.UNENCODABLE && !(unsent instanceof Failure.Incompatible)) {
-            failure = OutcomeFrame.unencodable(function, new WireException(reason.message()));
-            session.connection().send(this);
-        } else if (unsent != null) {
-            warnIfDetached(unsent);
-        }
-    }
-
-    void warnIfDetached(Failure why) {
-        if (detached() && (why.mayHaveRun() || !session.orphans().isCallerBack()) && (setBits(WARNED) & WARNED) == 0) {
+    synchronized void warnIfDetached(Failure why) {
+        if (detached()
+                && !warned
+                && !replaced
+                && (why.mayHaveRun() || !session.orphans().isCallerBack())) {
+            warned = true;
             DetachedFailures.warn(node.id(), function, id(), name(), why);
         }
+    }
+
+    @Override
+    void reportNested(Children children) {
+        if (session.knows(Features.NESTED_AND_BACKLOG)) {
+            session.managed().sendWithoutWaiting(new NestedFrame(callId, true));
+            children.whenSettled(() -> session.managed().sendWithoutWaiting(new NestedFrame(callId, false)));
+        }
+    }
+
+    @Override
+    void awaitRoom() {
+        session.managed().awaitRoom();
     }
 
     @Override
@@ -279,7 +205,6 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             deadlineTimer.cancel(false);
         }
         session.ended(this);
-        leaveUnit();
     }
 
     /// Starts a timer for the deadline on this node too, because the caller may be unreachable by then. Called
@@ -290,69 +215,26 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
         }
     }
 
-    /// Ends a call that was cancelled before it was admitted.
-    void cancelUnstarted() {
-        refuse(new Failure.Cancelled(false, false));
-    }
-
     // ---- the exchange with the caller before the start
-
-    /// Reports to the caller that the call is about to start. It starts when PROCEED arrives.
-    ///
-    /// A call that must not start is ended by another thread: its slot goes to the next call, which may have to end
-    /// too, and this thread would nest once for each call of the queue.
-    void askToProceed() {
-        setBits(AWAITING_PROCEED);
-        boolean isOrphan = session.isClosed() && !has(ADOPTED); // read once: the session may close meanwhile
-        if (isOrphan && detached() && !isStopping()) {
-            Thread.startVirtualThread(() -> session.orphans().add(this));
-            return;
-        }
-        if (isStopping() || isOrphan) {
-            Thread.startVirtualThread(this::withdraw); // it may have been asked to stop before it waited for anything
-            return;
-        }
-        @Nullable Failure refusal = refusalToStart();
-        if (refusal != null) { // it left the queue just before the waiting calls were given back
-            Thread.startVirtualThread(() -> giveBack(refusal));
-            return;
-        }
-        if (has(ADOPTED)) {
-            proceed();
-        } else {
-            session.connection().send(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, callId));
-        }
-    }
 
     @Override
     @Nullable
     Failure refusalToStart() {
-        if (has(TAKEN_BACK) && !has(ADOPTED)) {
+        if (takenBack && !adopted) {
             return takenBack();
         }
         // Nobody could take an adopted call back from a draining node.
-        return has(ADOPTED) ? node.fencing().refusal(function, false) : node.refusalToStart(function, false);
+        return adopted ? node.fencing().refusal(function, false) : node.refusalToStart(function, false);
     }
 
     /// Returns the call to its caller, now or when it reaches its next queue.
     void takeBack() {
-        setBits(TAKEN_BACK);
-        boolean unusedGiven = giveBack(takenBack());
+        takenBack = true;
+        node.executions().admission().giveBack(this, takenBack());
     }
 
     private Failure takenBack() {
         return new Failure.NotStarted("it waited at " + node.id() + ", and another node has room");
-    }
-
-    /// Starts the call, because the caller has recorded the start.
-    void proceed() {
-        if (take(AWAITING_PROCEED)) {
-            setBits(START_TOLD);
-            node.executions().startThread(this);
-        } else if (has(AWAITS_PROCESSOR)) {
-            setBits(START_TOLD);
-            node.executions().processors().consented(this);
-        }
     }
 
     @Override
@@ -362,47 +244,22 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     void reportWaitForProcessor() {
-        if (session.knows(Features.PROCESSORS) && !session.isClosed()) {
-            setBits(WAIT_TOLD);
-            session.connection()
-                    .send(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, callId, true));
-        } else {
-            clearBits(WAIT_TOLD);
-        }
+        StartConsent.returnForProcessor(this);
     }
 
     @Override
-    boolean keepsSlot() {
+    public boolean keepsSlot() {
         return !session.knows(Features.PROCESSORS);
     }
 
     @Override
     void reportWaitForSlot() {
-        if (!session.isClosed()) {
-            session.queued(this, ControlFlags.QUEUED_AGAIN);
-        } else if (detached()) {
-            setBits(ADOPTED); // its caller took it for started
-        }
+        StartConsent.returnForSlot(this);
     }
 
     @Override
     void askForConsent() {
-        if (!has(WAIT_TOLD)) {
-            node.executions().processors().consented(this);
-        } else if (!session.isClosed()) {
-            session.connection()
-                    .send(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, callId, true));
-        } else if (detached()) { // the end of the session cancels the others
-            session.orphans().add(this);
-        }
-    }
-
-    /// Reports the start of the call to its caller, unless the call ends very soon. Called periodically.
-    void tellRunning() {
-        if (isStarted() && !has(ENDED | START_TOLD) && (setBits(SEEN_RUNNING) & SEEN_RUNNING) != 0) {
-            setBits(START_TOLD);
-            session.connection().send(new ControlFrame(FrameType.STARTED, 0, callId));
-        }
+        StartConsent.askForProcessor(this);
     }
 
     /// Sends the progress and the checkpoint that the caller lacks.
@@ -412,9 +269,8 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
             session.connection().send(new ProgressFrame(callId, progress));
         }
         @Nullable CheckpointFrame made = checkpoints;
-        if (made != null && !hasEnded() && made.hasUnsent()) {
-            Thread.startVirtualThread(made::flush); // it may wait for room in the connection
-            session.news().add(this); // until it is sent
+        if (made != null && !hasEnded()) {
+            made.flush();
         }
     }
 
@@ -471,7 +327,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
                 && function.traits().idempotent()
                 && isStarted()
                 && !session.isClosed()
-                && move();
+                && Stops.stop(this, Reason.MOVED);
     }
 
     @Override
@@ -502,7 +358,8 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     @Override
     TaskDetails details() {
         @Nullable CheckpointFrame frame = checkpoints;
-        return details(
+        return TaskDetails.of(
+                this,
                 options.detached(),
                 Optional.empty(), // only its caller's node knows the parent
                 new TaskDetails.Checkpoints(
@@ -510,12 +367,18 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
     }
 
     @Override
-    int priority() {
+    public int priority() {
         return options.priority();
     }
 
-    String idempotencyKey() {
+    @Override
+    String key() {
         return options.idempotencyKey();
+    }
+
+    @Override
+    public Demands demands() {
+        return options.demands();
     }
 
     @Override
@@ -541,7 +404,7 @@ final class RemoteExecution extends Execution implements OutgoingFrame, IdRing.E
 
     @Override
     public boolean isUnder(IdRing<?> ring, long id) {
-        return callId == id && !has(RELEASED);
+        return callId == id && state().holds(CalleeState.ENTRY);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.QueuedCall;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.spi.NeedResources;
 import java.util.ArrayDeque;
@@ -33,21 +36,23 @@ import org.jspecify.annotations.Nullable;
 ///   anything else, so that the backlog of a limited function does not keep others from free memory.
 /// - Children stand before other calls of their priority. Otherwise a small child would wait behind the next large
 ///   parent of a batch, which waits for the memory of that child's parent.
-final class Reservations {
+///
+/// @param <C> the type that represents calls
+final class Reservations<C extends QueuedCall> {
     private final Map<String, Long> totals;
     private final Map<String, Resource> resources = new HashMap<>();
     private final int queueLimit;
     /// Receives calls that have waited and now hold their resources.
-    private final Consumer<Execution> granting;
+    private final Consumer<C> granting;
 
-    private final Map<Execution, Ticket> waiting = new LinkedHashMap<>();
+    private final Map<C, Ticket<C>> waiting = new LinkedHashMap<>();
     private long arrivals;
     private long examined;
 
-    private static final class Resource {
+    private final class Resource {
         final boolean isLimit;
-        final NavigableSet<Ticket> queue = new TreeSet<>();
-        final Set<Execution> holders = new LinkedHashSet<>();
+        final NavigableSet<Ticket<C>> queue = new TreeSet<>();
+        final Set<C> holders = new LinkedHashSet<>();
         long free;
 
         Resource(boolean isLimit, long total) {
@@ -59,26 +64,26 @@ final class Reservations {
             return isLimit ? holders.size() < amount : free >= amount;
         }
 
-        void take(Execution holder, long amount) {
+        void take(C holder, long amount) {
             holders.add(holder);
             free -= isLimit ? 0 : amount;
         }
 
-        void giveBack(Execution holder, long amount) {
+        void giveBack(C holder, long amount) {
             holders.remove(holder);
             free += isLimit ? 0 : amount;
         }
     }
 
-    private record Ticket(Execution execution, Map<String, Long> wanted, int priority, boolean early, long arrival)
-            implements Comparable<Ticket> {
+    private record Ticket<C>(C execution, Map<String, Long> wanted, int priority, boolean early, long arrival)
+            implements Comparable<Ticket<C>> {
         /// The same place in the queues of other resources.
-        Ticket wanting(Map<String, Long> others) {
-            return new Ticket(execution, others, priority, early, arrival);
+        Ticket<C> wanting(Map<String, Long> others) {
+            return new Ticket<>(execution, others, priority, early, arrival);
         }
 
         @Override
-        public int compareTo(Ticket other) {
+        public int compareTo(Ticket<C> other) {
             int byPriority = Integer.compare(other.priority, priority);
             if (byPriority != 0) {
                 return byPriority;
@@ -87,8 +92,8 @@ final class Reservations {
         }
     }
 
-    Reservations(Map<String, Long> total, int queueLimit, Consumer<Execution> granting) {
-        this.totals = NodeAmounts.addedTo(total);
+    Reservations(Map<String, Long> total, int queueLimit, Consumer<C> granting) {
+        this.totals = total;
         totals.forEach((name, amount) -> resources.put(name, new Resource(false, amount)));
         this.queueLimit = queueLimit;
         this.granting = granting;
@@ -143,14 +148,13 @@ final class Reservations {
     ///
     /// @return RUN if the call has them, WAIT if it will receive them later, FULL if it does not want to wait
     ///     or cannot
-    synchronized Gate.Entry enter(Execution execution, Demands demands, int priority) {
+    synchronized Gate.Entry enter(C execution, Demands demands, int priority) {
         Map<String, Long> wanted = reservedOf(demands);
         if (wanted.isEmpty()) {
             return Gate.Entry.RUN;
         }
-        boolean early = wanted.keySet().stream().anyMatch(NeedResources::isNeed)
-                && (demands.ofTask() || execution.parentHere() != null);
-        Ticket ticket = new Ticket(execution, wanted, priority, early, ++arrivals);
+        boolean early = wanted.keySet().stream().anyMatch(NeedResources::isNeed) && execution.isChild();
+        Ticket<C> ticket = new Ticket<>(execution, wanted, priority, early, ++arrivals);
         if (isDue(ticket)) {
             take(ticket);
             return Gate.Entry.RUN;
@@ -159,7 +163,7 @@ final class Reservations {
             forgetUnusedLimits(wanted.keySet());
             return Gate.Entry.FULL;
         }
-        Ticket atLimit = ticket.wanting(limitsIn(wanted));
+        Ticket<C> atLimit = ticket.wanting(limitsIn(wanted));
         if (atLimit.wanted.isEmpty()) {
             enqueue(ticket);
         } else if (isDue(atLimit)) {
@@ -167,17 +171,17 @@ final class Reservations {
         } else {
             enqueue(atLimit);
         }
-        execution.setBits(Lifecycle.RESERVING);
+        execution.state().waitFor(Wait.RESOURCES);
         return Gate.Entry.WAIT;
     }
 
     /// Gives back the resources of a call that has ended, whether or not it has run.
-    void leave(Execution holder) {
+    void leave(C holder) {
         Map<String, Long> held = reservedOf(holder.demands());
-        List<Execution> granted;
+        List<C> granted;
         synchronized (this) {
             held.forEach((name, amount) -> resource(name).giveBack(holder, amount));
-            holder.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_RELEASED, holder, null);
+            holder.resourcesChanged(false);
             granted = grant(held.keySet());
         }
         granted.forEach(granting);
@@ -186,10 +190,10 @@ final class Reservations {
     /// Removes a waiting call.
     ///
     /// @return true if the call still waited; the caller of this method must then end it
-    boolean remove(Execution execution) {
-        List<Execution> granted;
+    boolean remove(C execution) {
+        List<C> granted;
         synchronized (this) {
-            @Nullable Ticket ticket = waiting.get(execution);
+            @Nullable Ticket<C> ticket = waiting.get(execution);
             if (ticket == null) {
                 return false;
             }
@@ -205,11 +209,11 @@ final class Reservations {
     }
 
     /// Grants resources to the calls whose turn has come, after a change of some resources.
-    private List<Execution> grant(Set<String> changed) {
-        List<Execution> granted = new ArrayList<>();
+    private List<C> grant(Set<String> changed) {
+        List<C> granted = new ArrayList<>();
         Deque<String> names = new ArrayDeque<>(changed);
         while (!names.isEmpty()) {
-            NavigableSet<Ticket> queue = resource(names.remove()).queue;
+            NavigableSet<Ticket<C>> queue = resource(names.remove()).queue;
             if (!queue.isEmpty() && isDue(queue.first())) {
                 serve(queue.first(), granted, names);
             }
@@ -222,7 +226,7 @@ final class Reservations {
     ///
     /// @param granted receives its call if that has everything now
     /// @param changed receives the resources whose queues have changed
-    private void serve(Ticket ticket, List<Execution> granted, Collection<String> changed) {
+    private void serve(Ticket<C> ticket, List<C> granted, Collection<String> changed) {
         changed.addAll(ticket.wanted.keySet());
         Map<String, Long> rest = limitsIn(ticket.wanted).isEmpty()
                 ? Map.of()
@@ -237,7 +241,7 @@ final class Reservations {
         }
     }
 
-    private void passLimit(Ticket ticket, Map<String, Long> rest) {
+    private void passLimit(Ticket<C> ticket, Map<String, Long> rest) {
         ticket.wanted.forEach((name, amount) -> {
             resource(name).queue.remove(ticket);
             resource(name).take(ticket.execution, amount);
@@ -250,10 +254,10 @@ final class Reservations {
     ///
     /// @return whether any call has received all its resources
     boolean letOvertake(String name) {
-        List<Execution> granted = new ArrayList<>();
+        List<C> granted = new ArrayList<>();
         synchronized (this) {
             Set<String> changed = new LinkedHashSet<>(Set.of(name));
-            for (Ticket ticket : List.copyOf(resource(name).queue)) {
+            for (Ticket<C> ticket : List.copyOf(resource(name).queue)) {
                 if (ticket.wanted.entrySet().stream()
                         .allMatch(each -> resource(each.getKey()).hasFree(each.getValue()))) {
                     serve(ticket, granted, changed);
@@ -266,7 +270,7 @@ final class Reservations {
     }
 
     /// Whether all resources of a ticket are free, and no ticket before it waits for one of them.
-    private boolean isDue(Ticket ticket) {
+    private boolean isDue(Ticket<C> ticket) {
         examined++;
         for (var each : ticket.wanted.entrySet()) {
             Resource resource = resource(each.getKey());
@@ -277,21 +281,21 @@ final class Reservations {
         return true;
     }
 
-    private void take(Ticket ticket) {
+    private void take(Ticket<C> ticket) {
         ticket.wanted.forEach((name, amount) -> resource(name).take(ticket.execution, amount));
-        ticket.execution.setBits(Lifecycle.RESERVED);
-        ticket.execution.node.taskEvents().tell(TaskEvent.Kind.RESOURCES_TAKEN, ticket.execution, null);
+        ticket.execution.state().hold(CalleeState.RESOURCES);
+        ticket.execution.resourcesChanged(true);
     }
 
-    private void enqueue(Ticket ticket) {
+    private void enqueue(Ticket<C> ticket) {
         waiting.put(ticket.execution, ticket);
         ticket.wanted.keySet().forEach(name -> resource(name).queue.add(ticket));
     }
 
-    private void dequeue(Ticket ticket) {
+    private void dequeue(Ticket<C> ticket) {
         waiting.remove(ticket.execution);
         ticket.wanted.keySet().forEach(name -> resource(name).queue.remove(ticket));
-        ticket.execution.clearBits(Lifecycle.RESERVING);
+        ticket.execution.state().leave(Wait.RESOURCES);
     }
 
     // ---- reading
@@ -302,7 +306,7 @@ final class Reservations {
     }
 
     /// The calls that have waited longest.
-    synchronized List<Execution> waiting(int most) {
+    synchronized List<C> waiting(int most) {
         return waiting.keySet().stream().limit(most).toList();
     }
 
@@ -323,7 +327,7 @@ final class Reservations {
     }
 
     /// The calls that hold some of a resource, the oldest first.
-    synchronized List<Execution> holders(String name) {
+    synchronized List<C> holders(String name) {
         @Nullable Resource resource = resources.get(name);
         return resource == null ? List.of() : List.copyOf(resource.holders);
     }
@@ -334,8 +338,8 @@ final class Reservations {
     }
 
     /// The next call of each resource for which calls wait.
-    synchronized Map<String, Execution> nextInLine() {
-        Map<String, Execution> next = new HashMap<>();
+    synchronized Map<String, C> nextInLine() {
+        Map<String, C> next = new HashMap<>();
         resources.forEach((name, resource) -> {
             if (!resource.queue.isEmpty()) {
                 next.put(name, resource.queue.first().execution);

@@ -33,7 +33,7 @@ final class ResourceWatch {
     }
 
     void look() {
-        Reservations reservations = node.executions().reservations();
+        Reservations<Execution> reservations = node.executions().reservations();
         Map<String, Execution> nextInLine = reservations.nextInLine();
         reported.retainAll(nextInLine.values());
         Map<Standstill, Integer> now = new HashMap<>();
@@ -64,7 +64,8 @@ final class ResourceWatch {
                 return true;
             }
         }
-        return standstill.holders.stream().anyMatch(each -> each.family().hasChildWaitingForResources());
+        return standstill.holders.stream()
+                .anyMatch(each -> each.family().children().anyWaitsForResources());
     }
 
     private void warn(Standstill standstill) {

@@ -30,14 +30,6 @@ enum RetryDecision {
     /// @param made the number of attempts so far, without those that only moved
     /// @param lostNodes the number of nodes that were lost with the call
     record Attempt(RetryRules rules, boolean repeatable, int made, int lostNodes) {
-        static Attempt of(SpawnedCall<?> call) {
-            SpawnExtras more = call.known();
-            return new Attempt(
-                    call.call().retries(),
-                    !call.isCancelRequested() && call.isIdempotent(),
-                    call.attempt() - more.moves,
-                    more.lostNodes().size());
-        }
 
         private RetryDecision againAfter(Failure failure) {
             return made < rules.policy().attempts()
@@ -51,7 +43,7 @@ enum RetryDecision {
         return switch (failure) {
             case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _ -> ANOTHER_NODE;
             case Failure.Incompatible _ when Abilities.Lack.of(failure) != null -> NODE_THAT_HAS_IT;
-            case Failure.Incompatible _ when failure.code().equals(NodeUnits.MISSING) -> ANOTHER_NODE;
+            case Failure.Incompatible _ when failure.code().equals(UnitOffers.MISSING) -> ANOTHER_NODE;
             case Failure.Moved _ when attempt.repeatable -> GOES_ON;
             case Failure.Lost _ when attempt.repeatable && attempt.lostNodes >= LOST_NODES_MAX -> POISONED;
             case Failure.Lost _, Failure.Threw _, Failure.Evicted _

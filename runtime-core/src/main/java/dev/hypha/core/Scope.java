@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
+import dev.hypha.DistributedRuntime;
 import dev.hypha.Explanation;
 import dev.hypha.Failure;
 import dev.hypha.InputOutcome;
@@ -25,19 +27,25 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Implements [Node#scope]: spawns calls, and reads their outcomes from [ScopeCalls].
+/// A scope of a node: spawns calls, and reads their outcomes from [ScopeCalls].
 final class Scope<R> implements JoinScope<R> {
     private static final String CLOSED = "the scope is cancelled or closed and spawns no more";
 
-    private final Node node;
+    private final DistributedRuntime node;
+    private final BiFunction<Call<R>, TimeLimit, Handle<R>> spawning;
     private final ScopeCalls<R> calls;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
 
-    Scope(Node node, int window) {
+    Scope(
+            DistributedRuntime node,
+            BiFunction<Call<R>, TimeLimit, Handle<R>> spawning,
+            int window,
+            Duration cancelGrace) {
+        this.spawning = spawning;
         this.node = node;
-        this.calls = new ScopeCalls<>(window);
+        this.calls = new ScopeCalls<>(window, cancelGrace);
         this.common = calls.new Batch<>();
     }
 
@@ -61,7 +69,7 @@ final class Scope<R> implements JoinScope<R> {
     }
 
     private <T> JoinHandle<R> spawnNow(Call<R> call, T input, ScopeCalls<R>.Batch<T> batch) {
-        Handle<R> handle = node.spawn(call, limit);
+        Handle<R> handle = spawning.apply(call, limit);
         batch.add(input, handle);
         return handle;
     }

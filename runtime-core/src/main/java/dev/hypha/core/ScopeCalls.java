@@ -1,9 +1,13 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope.Counts;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
+import dev.hypha.core.internal.callee.RunningCall;
+import dev.hypha.spi.internal.NodeThread;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +17,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +26,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <R> the type of the results
 final class ScopeCalls<R> {
+    /// For the listeners of a cancelled call, and for the way to its node and back.
+    private static final Duration REPORT_SLACK = Duration.ofSeconds(2);
+
     private final int window;
+    private final Duration cancelGrace;
+
+    /// The number of calls that have an outcome, while their functions or nested calls still run.
+    private int unsettled;
+
+    /// When the last of them counts as abandoned, if its node reports nothing.
+    private TimeLimit abandonment = TimeLimit.NONE;
+
     private final Set<Member<?>> running = new LinkedHashSet<>();
     private int unread;
     private long spawned;
@@ -30,11 +46,12 @@ final class ScopeCalls<R> {
     private boolean cancelled;
     private volatile @Nullable ProgressTeller<R> teller;
 
-    ScopeCalls(int window) {
+    ScopeCalls(int window, Duration cancelGrace) {
         if (window < 1) {
             throw new IllegalArgumentException("the window of a scope must be at least 1, was " + window);
         }
         this.window = window;
+        this.cancelGrace = cancelGrace;
     }
 
     /// Calls whose outcomes are read together.
@@ -77,7 +94,7 @@ final class ScopeCalls<R> {
                     if (running == 0) {
                         throw new NoSuchElementException("no call of the scope is unfinished or unread");
                     }
-                    waitHere();
+                    waitHere(TimeLimit.NONE);
                 }
             }
         }
@@ -154,6 +171,11 @@ final class ScopeCalls<R> {
         public void ended(Handle<?> unusedAsItIsKnown) {
             synchronized (ScopeCalls.this) {
                 running.remove(this);
+                if (!handle.isSettled()) {
+                    unsettled++;
+                    abandonment = TimeLimit.of(cancelGrace.plus(REPORT_SLACK));
+                    handle.whenSettled(ScopeCalls.this::settled);
+                }
                 batch.running--;
                 if (batch.abandoned) {
                     read();
@@ -171,6 +193,11 @@ final class ScopeCalls<R> {
         }
     }
 
+    private synchronized void settled() {
+        unsettled--;
+        notifyAll();
+    }
+
     /// Waits until the window has room.
     ///
     /// @return false if the scope is cancelled
@@ -180,7 +207,7 @@ final class ScopeCalls<R> {
                 throw new IllegalStateException("the scope's window of " + window
                         + " is full of unread outcomes; read them by next(), or open it with a larger window");
             }
-            waitHere();
+            waitHere(TimeLimit.NONE);
         }
         return !cancelled;
     }
@@ -240,14 +267,15 @@ final class ScopeCalls<R> {
         }
     }
 
-    /// Waits until no call runs, and the listener has returned. An interrupt does not end the wait, but is kept
+    /// Waits until no call or nested call runs, and the listener has returned. An interrupt does not end the wait, but
+    /// is kept
     /// for later code.
     void awaitEnd() {
         boolean interrupted = false;
         synchronized (this) {
-            while (!running.isEmpty()) {
+            while (!running.isEmpty() || (unsettled > 0 && !abandonment.isOver() && !NodeThread.isCurrent())) {
                 try {
-                    waitHere();
+                    waitHere(running.isEmpty() ? abandonment : TimeLimit.NONE);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -265,13 +293,17 @@ final class ScopeCalls<R> {
     /// Waits once on this monitor; callers must then check their condition again. If a running call waits, it
     /// lends out its slot.
     @SuppressWarnings("WaitNotInLoop") // the callers have the loops
-    private void waitHere() throws InterruptedException {
-        @Nullable Execution current = Execution.currentOrNull();
+    private void waitHere(TimeLimit limit) throws InterruptedException {
+        @Nullable RunningCall current = RunningCall.currentOrNull();
         if (current != null) {
             current.blocked();
         }
         try {
-            wait();
+            if (limit.isNone()) {
+                wait();
+            } else {
+                wait(Math.max(1, TimeUnit.NANOSECONDS.toMillis(limit.remainingNanos())));
+            }
         } finally {
             if (current != null) {
                 current.unblocked();

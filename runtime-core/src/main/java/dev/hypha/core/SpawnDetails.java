@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import java.util.List;
@@ -32,5 +33,22 @@ public record SpawnDetails(
         public Attempts {
             lostNodes = List.copyOf(lostNodes);
         }
+    }
+
+    static SpawnDetails of(SpawnedCall<?> call) {
+        SpawnExtras more = call.known();
+        return new SpawnDetails(
+                call.id(),
+                call.call().function().name(),
+                Optional.ofNullable(call.target())
+                        .map(at -> at instanceof CallerLink link ? link.peerId() : call.node.id()),
+                new Attempts(
+                        more.attempt,
+                        call.call().options().retry().attempts(),
+                        more.moves,
+                        more.lostNodes(),
+                        Optional.ofNullable(more.lastRun).map(Failure::message)),
+                call.parent(),
+                more.checkpointBytes());
     }
 }

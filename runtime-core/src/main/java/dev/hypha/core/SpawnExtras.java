@@ -1,9 +1,11 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,8 @@ final class SpawnExtras {
     /// When the wait for nodes ends, by `System.nanoTime()`; 0 if it has not begun.
     long placingUntilNanos;
 
+    private boolean waitsForDrain;
+
     /// Whether one of the nodes that have refused the attempt will take it when other large calls have ended, or
     /// when it has loaded the unit.
     volatile boolean fitsLater;
@@ -63,8 +68,6 @@ final class SpawnExtras {
     volatile boolean pending;
     volatile int pendingSinceMillis;
 
-    /// How often the call has become pending. Like [#pending], it changes under the lock of this object.
-    volatile int timesPending;
     volatile SpreadCounts.@Nullable Ticket ticket;
 
     // ---- earlier attempts
@@ -115,12 +118,14 @@ final class SpawnExtras {
     @Nullable
     Checkpoint restored;
 
-    /// Sets the deadline, and the action that runs when it passes.
-    void startDeadline(TimeLimit limit, Timers timers, Runnable expiry) {
+    private List<Runnable> whenSettled = List.of();
+
+    /// Sets the deadline, and starts its timer with the nanoseconds that remain.
+    void startDeadline(TimeLimit limit, LongFunction<Future<?>> timer) {
         deadlineNanos = limit.untilNanos();
         timeout = limit.time();
         if (!limit.isOver()) {
-            deadlineTimer = timers.afterNanos(limit.remainingNanos(), expiry);
+            deadlineTimer = timer.apply(limit.remainingNanos());
         }
     }
 
@@ -164,29 +169,58 @@ final class SpawnExtras {
     /// failure of that attempt, whatever the reason of the refusal.
     Failure whenUnplaced(Failure refusal) {
         @Nullable Failure ran = lastRun;
-        if (ran instanceof Failure.Threw && refusal.code().equals(NodeUnits.MISSING)) {
-            return new Failure.Incompatible(
-                    NodeUnits.MISSING,
-                    "the call cannot be retried, because " + refusal.message() + ". Its last attempt: " + ran.message(),
-                    true);
+        return ran == null || (ran instanceof Failure.Threw && refusal.code().equals(UnitOffers.MISSING))
+                ? refusal
+                : ran;
+    }
+
+    /// The outcome of a call that an event ends. It never denies that an attempt may have run.
+    ///
+    /// @param state the state that the event replaces
+    /// @param failure what has happened to the last attempt
+    Failure outcome(CallerState.Event event, long state, Failure failure) {
+        if (lastRun instanceof Failure ran) {
+            return afterRun(ran, failure);
         }
-        return ran == null ? refusal : ran;
+        if (event == CallerState.Event.EXPIRE && CallerState.mayHaveRun(state)) {
+            return new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, timeout);
+        }
+        if (event == CallerState.Event.EXPIRE && CallerState.isQueued(state)) {
+            return new Failure.TimedOut(Failure.TimedOut.Phase.QUEUED, timeout);
+        }
+        return failure;
+    }
+
+    private Failure afterRun(Failure ran, Failure failure) {
+        return switch (failure) {
+            case Failure.TimedOut _ -> Failure.TimedOut.after(ran, timeout);
+            case Failure _ when failure.mayHaveRun() -> failure;
+            case Failure.Cancelled _ -> new Failure.Cancelled(true, false);
+            case Failure.Incompatible _, Failure.Denied _ ->
+                new Failure.Incompatible(
+                        failure.code(),
+                        "the call cannot be retried, because " + failure.message() + ". Its last attempt: "
+                                + ran.message(),
+                        true);
+            default -> ran;
+        };
     }
 
     /// Begins the wait for nodes, if it has not begun.
     ///
+    /// @param drain the time that a draining node may take before it can return; it is added once
     /// @return whether the wait has lasted long enough
-    boolean hasWaitedLongEnough(Duration most) {
+    boolean hasWaitedLongEnough(Duration most, Duration drain) {
         long now = System.nanoTime();
         if (placingUntilNanos == 0) {
-            placingUntilNanos = nonZero(now + most.toNanos());
+            placingUntilNanos = TimeLimit.of(most).untilNanos();
+            waitsForDrain = false;
+        }
+        if (!waitsForDrain && drain.isPositive() && most.isPositive()) {
+            waitsForDrain = true;
+            placingUntilNanos += TimeLimit.saturatedNanos(drain);
         }
         return now - placingUntilNanos >= 0;
-    }
-
-    /// Replaces a time of 0, which means that there is none.
-    static long nonZero(long nanos) {
-        return nanos == 0 ? 1 : nanos;
     }
 
     /// The reason why the call is between two attempts, if it is.
@@ -199,11 +233,6 @@ final class SpawnExtras {
                         ? "no node takes it yet"
                         : "it waits for its next attempt; the last one: "
                                 + whenUnplaced(lastRefusal).message());
-    }
-
-    SpawnDetails.Attempts attempts(int most) {
-        return new SpawnDetails.Attempts(
-                attempt, most, moves, lostNodes(), Optional.ofNullable(lastRun).map(Failure::message));
     }
 
     /// The size of the checkpoint from which the next attempt would continue.
@@ -225,5 +254,19 @@ final class SpawnExtras {
         if (deadlineTimer != null) {
             deadlineTimer.cancel(false);
         }
+    }
+
+    synchronized void whenSettled(Runnable action) {
+        whenSettled = Stream.concat(whenSettled.stream(), Stream.of(action)).toList();
+    }
+
+    /// Runs the actions that wait for the call to be settled, each once.
+    void settled() {
+        List<Runnable> actions;
+        synchronized (this) {
+            actions = whenSettled;
+            whenSettled = List.of();
+        }
+        actions.forEach(Runnable::run);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.scheduling.SuspectGroup;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ final class SuspectCalls {
         @Nullable Destination chosen = choosing.apply(group.nodes.occupied(now));
         if (chosen == null
                 && more.deadlineNanos != 0
-                && more.deadlineNanos - now < Handle.saturatedNanos(more.timeout) / 2) {
+                && more.deadlineNanos - now < TimeLimit.saturatedNanos(more.timeout) / 2) {
             chosen = choosing.apply(Set.of());
         }
         if (chosen != null && !call.isDone()) {

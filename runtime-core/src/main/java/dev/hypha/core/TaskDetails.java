@@ -68,4 +68,19 @@ public record TaskDetails(TaskInfo task, Terms terms, Kin kin, List<String> call
     /// @param resumed whether it has started from a checkpoint of an earlier attempt
     /// @param made whether it has made a checkpoint
     public record Checkpoints(boolean resumed, boolean made) {}
+
+    /// Combines the data that both kinds of executions have with those of one kind.
+    static TaskDetails of(Execution call, boolean detached, Optional<TaskId> parent, Checkpoints checkpoints) {
+        return new TaskDetails(
+                TaskInfo.of(call),
+                new Terms(
+                        call.priority(),
+                        Optional.of(call.timeout()).filter(had -> !had.isZero()),
+                        call.remaining(),
+                        detached,
+                        call.demands().resources()),
+                call.kin().of(parent),
+                call.callerIdentities(),
+                checkpoints);
+    }
 }

@@ -96,7 +96,7 @@ final class TaskHistory {
             countOnly(execution.function().name(), runMillis);
         } else if (!isRefusal(failure) && isOfApplication(execution.function().name())) {
             Optional<FanOut> fanOut = Optional.ofNullable(execution.familyOrNull())
-                    .flatMap(family -> family.fanOut(execution.attempt(), true));
+                    .flatMap(family -> family.children().fanOut(execution.attempt(), true));
             OptionalInt ranUntil = execution.isStarted()
                     ? OptionalInt.of(execution.node.clock().millis())
                     : OptionalInt.empty();

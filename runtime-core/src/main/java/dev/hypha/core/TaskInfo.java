@@ -68,7 +68,7 @@ public record TaskInfo(
     }
 
     static TaskInfo placing(SpawnedCall<?> spawned, NodeId node) {
-        Duration age = Duration.ofMillis(spawned.pendingMillis());
+        Duration age = Duration.ofMillis(PendingCalls.millisOf(spawned));
         return new TaskInfo(
                 spawned.id(),
                 spawned.call().function().name(),

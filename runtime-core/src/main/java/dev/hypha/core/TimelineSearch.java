@@ -56,7 +56,7 @@ final class TimelineSearch {
         String function = call.function().name();
         return call.isListed()
                 && query.matches(function, call.caller())
-                && (!FunctionInfo.isInternal(function) || call.isComputing());
+                && (!FunctionInfo.isInternal(function) || Sampling.isComputing(call));
     }
 
     private void addLive(Execution call) {

@@ -101,7 +101,7 @@ final class UndecidedCalls {
         boolean restarted = now != null && !now.isClosed();
         if (killed.contains(callee)
                 || (restarted && state.reset && age < RESTART_NANOS)
-                || ((restarted || state.dead)
+                || ((restarted || state.dead || link.isGivenUp())
                         && node.peers()
                                 .witnesses()
                                 .allowPlacingAgain(callee, node.hello().runsCalls()))) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The versions of units that one node offers. Thread safe.
 final class UnitOffers {
+    /// The code of a refusal after which another node may have the version.
+    static final String MISSING = "HYP-UNIT-001";
+
     /// Those of a node that is not connected. Never changed.
     static final UnitOffers UNKNOWN = new UnitOffers(false);
 

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
 import java.util.Comparator;
@@ -19,38 +20,38 @@ final class Waiting {
     private Waiting() {}
 
     static String describe(Execution execution) {
-        if (execution.has(Lifecycle.HELD)) {
+        if (execution.state().waitsFor(Wait.PROGRAM)) {
             return "it waits until the application of its node has started";
         }
-        if (execution.has(Lifecycle.RESERVING)) {
+        if (execution.state().waitsFor(Wait.RESOURCES)) {
             return "it waits for resources: " + resources(execution);
         }
-        if (execution.has(Lifecycle.AWAITS_PROCESSOR)) {
+        if (execution.state().waitsFor(Wait.PROCESSOR)) {
             return processor(execution);
         }
-        if (execution.has(Lifecycle.WAITING)) {
-            NodeLoad.Slots slots = execution.node.executions().gate().slots();
+        if (execution.state().waitsFor(Wait.SLOT)) {
+            NodeLoad.Slots slots = execution.node.executions().slots();
             return "it waits for a slot: " + slots.taken() + " of " + slots.concurrency()
                     + " are taken (concurrency), and " + slots.queued()
                     + (slots.queued() == 1 ? " call waits" : " calls wait");
         }
-        if (execution.has(Lifecycle.AWAITING_PROCEED)) {
+        if (execution.state().waitsFor(Wait.PROCEED)) {
             return "it has a slot, and waits until its caller has taken note that it starts";
         }
         return switch (TaskInfo.stateOf(execution)) {
             case PLACING, QUEUED ->
-                KeyedOutcomes.isFollowing(execution)
+                execution.state().waitsFor(Wait.KEY)
                         ? "it waits for the outcome of an earlier call with its idempotency key, and does not run"
                         : "it is about to start";
             case RUNNING ->
-                execution.isComputing()
+                Sampling.isComputing(execution)
                         ? "its function runs, and computes"
                         : "its function runs, and waits by itself, as for input, a lock or a timer; it uses no processor";
             case WAITING -> "its function waits for " + blockers(execution) + ", and holds no slot meanwhile";
             case STOPPING ->
                 "it was asked to stop (" + execution.reason().map(Enum::name).orElse("?")
                         + "), and its function has not returned yet: it "
-                        + (execution.isComputing() ? "computes" : "waits by itself");
+                        + (Sampling.isComputing(execution) ? "computes" : "waits by itself");
         };
     }
 
@@ -77,7 +78,7 @@ final class Waiting {
     private static String resources(Execution execution) {
         Map<String, Long> wanted = new TreeMap<>(execution.demands().resources());
         wanted.remove(NeedResources.PROCESSORS); // it asks for them later
-        Reservations reservations = execution.node.executions().reservations();
+        Reservations<Execution> reservations = execution.node.executions().reservations();
         return wanted.entrySet().stream()
                         .map(each -> NeedResources.text(each.getKey(), each.getValue())
                                 + free(each.getKey(), reservations.free(each.getKey()))

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.support.TimeLimit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -434,7 +435,7 @@ class AuthorizationTest {
         Node a = nodes.getFirst();
         SpawnedCall<List<String>> call = new SpawnedCall<>(
                 on("b", TestFunctionsCalls.callers()), a.parts(), 77, new TestOwner(a, beyond), false);
-        call.start(TimeLimit.NONE);
+        a.parts().dispatcher().start(call, TimeLimit.NONE);
         Failure failure = assertInstanceOf(Outcome.Failed.class, call.outcome()).failure();
         assertTrue(failure.message().contains("HYP-AUTH-006 the chain of its callers has 17"), failure::message);
     }

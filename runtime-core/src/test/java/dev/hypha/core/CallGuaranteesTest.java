@@ -148,7 +148,7 @@ class CallGuaranteesTest {
 
         List<JoinHandle<Integer>> first = calls.stream().map(client::spawn).toList();
         Await.until(() ->
-                first.stream().allMatch(each -> each.isDone() || ((SpawnedCall<?>) each).known().timesPending > 1));
+                first.stream().allMatch(each -> each.isDone() || ((SpawnedCall<?>) each).known().laterWaits > 0));
         gate.countDown();
 
         assertEquals(joinAll(first), joinAll(calls.stream().map(client::spawn).toList()));

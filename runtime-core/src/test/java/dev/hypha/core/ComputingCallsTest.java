@@ -214,7 +214,7 @@ class ComputingCallsTest {
                 .mapToObj(_ -> node.spawn(ComputingCallsTestCalls.readsChild()))
                 .toList();
         Await.until(() -> CHILDREN.size() == calls.size());
-        Await.until(() -> node.parts().executions().all().stream().noneMatch(Execution::isComputing));
+        Await.until(() -> node.parts().executions().all().stream().noneMatch(Sampling::isComputing));
     }
 
     @Test
@@ -301,8 +301,8 @@ class ComputingCallsTest {
         Await.until(() -> today
                 ? caller.peers().spawned().anyMatch(SpawnedCall::isQueuedThere)
                 : processors(other).waiting() == 1);
-        Gate slots = other.parts().executions().gate();
-        IntStream.rangeClosed(0, count).forEach(_ -> slots.reenter()); // as parents do whose children have ended
+        Gate<Execution> slots = other.parts().executions().gate();
+        IntStream.rangeClosed(0, count).forEach(_ -> slots.reenter(new TestOwner(other))); // as parents do whose children have ended
         try {
             HELD_NODES.clear();
             Await.until(() -> processors(other).waiting() == 0);

@@ -49,17 +49,17 @@ class KeyMemoryTest {
     void aKeyWhoseResultHadNoRoomFailsInsteadOfRunningAgain() throws InterruptedException {
         try (Node node = TestNodes.node("node", new FakeTransport(new FakeTransport.Network()), NodeOptions.DEFAULT)) {
             KeyedOutcomes keys = new KeyedOutcomes(1_000);
-            SpawnedCall<byte[]> call =
-                    new SpawnedCall<>(TestFunctionsCalls.echo(new byte[0]), node.parts(), 1, null, false);
+            SpawnedCall<byte[]> call = new SpawnedCall<>(
+                    TestFunctionsCalls.echo(new byte[0]).idempotencyKey("page"), node.parts(), 1, null, false);
             LocalExecution first = new LocalExecution(
                     node.parts(), node.parts().classPath(), call, call.call().arguments());
-            assertTrue(keys.isFirst(first, "page"));
-            KeyedOutcomes.succeeded(first, new byte[2_000], null);
+            assertTrue(keys.isFirst(first));
+            keys.ended(first, new byte[2_000], null);
 
             LocalExecution repeated = new LocalExecution(
                     node.parts(), node.parts().classPath(), call, call.call().arguments());
             call.goesTo(repeated);
-            assertFalse(keys.isFirst(repeated, "page"));
+            assertFalse(keys.isFirst(repeated));
             Failure failure =
                     assertThrows(CallFailedException.class, call::join).failure();
             assertEquals("HYP-CALL-016", failure.code());

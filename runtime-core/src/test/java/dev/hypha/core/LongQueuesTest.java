@@ -43,14 +43,14 @@ class LongQueuesTest {
 
     private TestOwner requiring(Map<String, Long> resources) {
         TestOwner call = new TestOwner(node);
-        call.family().demands(new Demands(resources, false, List.of()));
+        call.demands = new Demands(resources, false, List.of());
         return call;
     }
 
     @Test
     void waitingForResourcesCostsTheSameAtAnyLength() {
         Deque<Execution> holders = new ArrayDeque<>();
-        Reservations reservations = new Reservations(Map.of("db", 4L, "gpu", 1L), CALLS, holders::add);
+        Reservations<Execution> reservations = new Reservations<>(Map.of("db", 4L, "gpu", 1L), CALLS, holders::add);
         List<Map<String, Long>> kinds = List.of(Map.of("db", 1L), Map.of("db", 2L, "gpu", 1L), Map.of("gpu", 1L));
         List<Execution> calls = new ArrayList<>();
         for (int i = 0; i < CALLS; i++) {
@@ -74,7 +74,7 @@ class LongQueuesTest {
 
     @Test
     void aCallOvertakesOnlyThoseThatNeedOtherResources() {
-        Reservations reservations = new Reservations(Map.of("db", 2L, "gpu", 1L), CALLS, _ -> {});
+        Reservations<Execution> reservations = new Reservations<>(Map.of("db", 2L, "gpu", 1L), CALLS, _ -> {});
         List<Gate.Entry> entries = Stream.of(Map.of("db", 1L), Map.of("db", 2L), Map.of("db", 1L), Map.of("gpu", 1L))
                 .map(this::requiring)
                 .map(call -> reservations.enter(call, call.demands(), 0))
@@ -84,7 +84,7 @@ class LongQueuesTest {
 
     @Test
     void aLookAtTheQueueForSlotsReadsOnlyItsHead() {
-        Gate gate = new Gate(1, CALLS, _ -> {});
+        Gate<Execution> gate = new Gate<>(1, CALLS, _ -> {});
         List<Execution> calls = Stream.<Execution>generate(() -> new TestOwner(node))
                 .limit(CALLS)
                 .toList();
@@ -145,7 +145,7 @@ class LongQueuesTest {
         for (int i = 0; i < CALLS / 2; i++) {
             var unusedHandle = caller.spawn(call);
         }
-        Gate gate = node.parts().executions().gate();
+        Gate<Execution> gate = node.parts().executions().gate();
         assertTrue(Quiet.await(ChannelFixture.WAIT, () -> gate.queued() == CALLS / 2 - 1));
         caller.kill();
         assertTrue(Node.awaitQuiet(List.of(node), ChannelFixture.WAIT));

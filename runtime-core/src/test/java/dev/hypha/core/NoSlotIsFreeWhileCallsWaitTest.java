@@ -147,8 +147,8 @@ class NoSlotIsFreeWhileCallsWaitTest {
     }
 
     private static String describe(Node node) {
-        Gate gate = node.parts().executions().gate();
-        return node.id() + " " + gate.slots() + ", waiting: "
+        Gate<Execution> gate = node.parts().executions().gate();
+        return node.id() + " " + node.parts().executions().slots() + ", waiting: "
                 + gate.waiting().stream()
                         .map(each -> "of " + each.caller() + (each.ticket == null ? "" : " with a processor"))
                         .toList();

@@ -6,6 +6,7 @@ import dev.hypha.Progress;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.spi.FunctionDescriptor;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A call that exists only to own the ends of channels.
 final class TestOwner extends Execution {
     private final Callers callers;
+    Demands demands = Demands.NONE;
 
     TestOwner(Node node) {
         this(node, Callers.NONE);
@@ -102,13 +104,21 @@ final class TestOwner extends Execution {
     void askForConsent() {}
 
     @Override
-    int priority() {
-        return 0;
+    String key() {
+        return "";
+    }
+
+    @Override
+    void reportNested(Children children) {}
+
+    @Override
+    public Demands demands() {
+        return demands;
     }
 
     @Override
     TaskDetails details() {
-        return details(false, Optional.empty(), new TaskDetails.Checkpoints(false, false));
+        return TaskDetails.of(this, false, Optional.empty(), new TaskDetails.Checkpoints(false, false));
     }
 
     @Override

@@ -48,6 +48,9 @@ public final class Features {
     /// The workers of a graph job can read their file together.
     public static final long EDGE_EXCHANGE = 1 << 14;
 
+    /// A callee sends NESTED and BACKLOG.
+    public static final long NESTED_AND_BACKLOG = 1 << 15;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -62,6 +65,7 @@ public final class Features {
             | UNITS
             | PROCESSORS
             | FIELDS
+            | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE;
 

@@ -53,6 +53,10 @@ public final class FrameType {
 
     /// The records that the sender can read in a fixed form.
     public static final byte FORMS = 29;
+    /// Calls that a call has spawned outlast its outcome, or have ended.
+    public static final byte NESTED = 30;
+    /// Calls of one kind are to wait at their caller, or may be sent again.
+    public static final byte BACKLOG = 31;
 
     /// Connect a sender to the receiver of a name.
     public static final byte CHANNEL_OPEN = 32;

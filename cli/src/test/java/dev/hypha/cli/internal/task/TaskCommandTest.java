@@ -151,7 +151,7 @@ class TaskCommandTest {
         Said stack = until("CountDownLatch.await", "task", "stack", child);
         assertTrue(stack.out().contains("on node b: virtual thread #"), stack.out());
         assertTrue(stack.out().stripTrailing().contains("at dev.hypha.cli.Shop.order(Shop.java:"), stack.out());
-        assertFalse(stack.out().contains("dev.hypha.core.Execution"), stack.out());
+        assertFalse(stack.out().contains("dev.hypha.core.Invocation"), stack.out());
         until("\"frames\" : [", "task", "stack", parent, "-o", "json");
         Shop.open("one");
         assertEquals("4000-1234", delivering.join());

@@ -5,6 +5,7 @@ import dev.hypha.transport.Connection;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.OutgoingFrame;
+import dev.hypha.transport.internal.ManagedConnection;
 import org.jspecify.annotations.Nullable;
 
 /// The CHECKPOINT frame of `docs/protocol.md`, which is sent repeatedly: it contains the checkpoints of one running
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointFrame implements OutgoingFrame {
     private static final long PERIOD_NANOS = 20_000_000;
 
-    private final Connection connection;
+    private final ManagedConnection connection;
     private final long callId;
     private final @Nullable Checkpoint restored;
 
@@ -27,7 +28,7 @@ public final class CheckpointFrame implements OutgoingFrame {
     private long writtenNanos;
 
     public CheckpointFrame(Connection connection, long callId, @Nullable Checkpoint restored) {
-        this.connection = connection;
+        this.connection = ManagedConnection.of(connection);
         this.callId = callId;
         this.restored = restored;
         this.writtenNanos = System.nanoTime() - PERIOD_NANOS;
@@ -44,7 +45,7 @@ public final class CheckpointFrame implements OutgoingFrame {
         return made;
     }
 
-    /// Sends a checkpoint, now or with the next [#flush]. May wait for room in the connection.
+    /// Sends a checkpoint, now or with the next [#flush].
     public void offer(Checkpoint checkpoint) {
         synchronized (this) {
             made = true;
@@ -54,14 +55,10 @@ public final class CheckpointFrame implements OutgoingFrame {
             }
             queued = true;
         }
-        connection.send(this);
+        connection.sendWithoutWaiting(this);
     }
 
-    public synchronized boolean hasUnsent() {
-        return unsent != null && !queued;
-    }
-
-    /// Sends the checkpoint that is held back, if any. May wait for room in the connection.
+    /// Sends the checkpoint that is held back, if any.
     public void flush() {
         synchronized (this) {
             if (unsent == null || queued) {
@@ -69,7 +66,7 @@ public final class CheckpointFrame implements OutgoingFrame {
             }
             queued = true;
         }
-        connection.send(this);
+        connection.sendWithoutWaiting(this);
     }
 
     @Override

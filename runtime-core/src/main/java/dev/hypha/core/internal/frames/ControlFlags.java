@@ -23,6 +23,12 @@ public final class ControlFlags {
     /// The caller takes the call back if it has not started, to run it elsewhere. A running call continues.
     public static final int CANCEL_TAKES_BACK = 1;
 
+    /// The deadline of the call has passed.
+    public static final int CANCEL_EXPIRED = 1 << 1;
+
+    /// Further calls of the kind are to wait at their caller.
+    public static final int BACKLOG_HOLDS = 1;
+
     /// The outcomes of all calls that the callee has received on the connection are sent, and no further call starts.
     public static final int GOAWAY_SETTLED = 1;
 

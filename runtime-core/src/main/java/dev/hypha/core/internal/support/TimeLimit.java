@@ -1,4 +1,4 @@
-package dev.hypha.core;
+package dev.hypha.core.internal.support;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,42 +7,51 @@ import java.util.Optional;
 ///
 /// @param untilNanos the end by `System.nanoTime()`, 0 for none
 /// @param time the allowed time, for messages
-record TimeLimit(long untilNanos, Duration time) {
-    static final TimeLimit NONE = new TimeLimit(0, Duration.ZERO);
+public record TimeLimit(long untilNanos, Duration time) {
+    public static final TimeLimit NONE = new TimeLimit(0, Duration.ZERO);
 
     /// A limit that begins now.
-    static TimeLimit of(Duration time) {
-        return new TimeLimit(SpawnExtras.nonZero(System.nanoTime() + Handle.saturatedNanos(time)), time);
+    public static TimeLimit of(Duration time) {
+        return new TimeLimit(nonZero(System.nanoTime() + saturatedNanos(time)), time);
     }
 
     /// A limit that begins now, or none.
-    static TimeLimit of(Optional<Duration> time) {
+    public static TimeLimit of(Optional<Duration> time) {
         return time.isEmpty() ? NONE : of(time.get());
     }
 
     /// The limit that ends at `untilNanos`; none if that is 0.
-    static TimeLimit until(long untilNanos) {
+    public static TimeLimit until(long untilNanos) {
         return untilNanos == 0
                 ? NONE
                 : new TimeLimit(untilNanos, Duration.ofNanos(Math.max(0, untilNanos - System.nanoTime())));
     }
 
-    boolean isNone() {
+    public boolean isNone() {
         return untilNanos == 0;
     }
 
     /// Returns this limit, or the other one if that ends earlier.
-    TimeLimit orSooner(TimeLimit other) {
+    public TimeLimit orSooner(TimeLimit other) {
         boolean sooner = !other.isNone() && (isNone() || other.untilNanos - untilNanos < 0);
         return sooner ? other : this;
     }
 
-    boolean isOver() {
+    public boolean isOver() {
         return !isNone() && remainingNanos() <= 0;
     }
 
     /// The nanoseconds that remain; zero or less when it is over.
-    long remainingNanos() {
+    public long remainingNanos() {
         return untilNanos - System.nanoTime();
+    }
+
+    /// Replaces a time of 0, which means that there is none.
+    private static long nonZero(long nanos) {
+        return nanos == 0 ? 1 : nanos;
+    }
+
+    public static long saturatedNanos(Duration duration) {
+        return duration.compareTo(Duration.ofDays(36_500)) >= 0 ? Long.MAX_VALUE / 2 : duration.toNanos();
     }
 }

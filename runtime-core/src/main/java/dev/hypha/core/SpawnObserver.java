@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.spi.CallListener;
@@ -9,26 +8,22 @@ import dev.hypha.spi.TraceContext;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A call with a listener, whose exceptions are logged. This is a separate class, so that calls without a listener
-/// need no field for it.
-final class ObservedSpawn<R> extends SpawnedCall<R> {
-    private CallListener listener = CallListener.NONE;
+/// Reports a spawned call to its listener, and logs exceptions of the listener.
+final class SpawnObserver {
+    static final SpawnObserver NONE = new SpawnObserver(CallListener.NONE);
+
+    private final CallListener listener;
+
     /// The position of the current attempt in a trace.
     private volatile @Nullable TraceContext trace;
 
-    ObservedSpawn(Call<R> call, NodeParts node, long sequence, @Nullable Execution parent, boolean detached) {
-        super(call, node, sequence, parent, detached);
+    SpawnObserver(CallListener listener) {
+        this.listener = listener;
     }
 
-    /// Sets the listener. Called before any other object knows the call.
-    void observe(Listeners listeners) {
-        listener = listeners.spawned(this);
-    }
-
-    @Override
-    void tellPlaced(NodeId where) {
+    void placed(NodeId where, int attempt) {
         try {
-            @Nullable TraceContext now = listener.placed(where, attempt()).orElse(null);
+            @Nullable TraceContext now = listener.placed(where, attempt).orElse(null);
             if (now != null || trace != null) {
                 trace = now;
             }
@@ -37,14 +32,12 @@ final class ObservedSpawn<R> extends SpawnedCall<R> {
         }
     }
 
-    @Override
     @Nullable
     TraceContext trace() {
         return trace;
     }
 
-    @Override
-    void tellRefused(Failure why) {
+    void refused(Failure why) {
         try {
             listener.refused(why);
         } catch (Throwable e) {
@@ -52,8 +45,7 @@ final class ObservedSpawn<R> extends SpawnedCall<R> {
         }
     }
 
-    @Override
-    void tellRetried(Failure why) {
+    void retried(Failure why) {
         try {
             listener.retried(why);
         } catch (Throwable e) {
@@ -61,8 +53,7 @@ final class ObservedSpawn<R> extends SpawnedCall<R> {
         }
     }
 
-    @Override
-    void tellMigrated(Failure why) {
+    void migrated(Failure why) {
         try {
             listener.migrated(why);
         } catch (Throwable e) {
@@ -70,9 +61,8 @@ final class ObservedSpawn<R> extends SpawnedCall<R> {
         }
     }
 
-    @Override
-    void tellEnd() {
-        @Nullable Failure failure = failureNow();
+    void ended(@Nullable Failure failure) {
+
         try {
             if (failure == null) {
                 listener.ended(OutcomeKind.SUCCEEDED, Optional.empty());

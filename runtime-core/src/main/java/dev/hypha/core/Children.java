@@ -1,0 +1,142 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.callee.CalleeState.Wait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The unfinished calls that a running call has spawned. Thread safe.
+///
+/// They form a doubly linked list through the calls themselves, so that a million of them need no more memory.
+final class Children {
+    private static final int CHILDREN_LISTED_MAX = 100;
+
+    private @Nullable SpawnedCall<?> first;
+
+    private @Nullable ChildCounts counts;
+
+    private boolean ended;
+
+    /// The number of children that are unfinished, or whose functions or nested calls still run.
+    private int unsettled;
+
+    private @Nullable Runnable whenSettled;
+
+    /// Adds a child.
+    ///
+    /// @return false if the parent has ended: the child must not start
+    synchronized boolean add(SpawnedCall<?> child) {
+        if (ended) {
+            return false;
+        }
+        child.nextSibling = first;
+        if (first != null) {
+            first.previousSibling = child;
+        }
+        first = child;
+        if (counts == null) {
+            counts = new ChildCounts();
+        }
+        counts.spawned();
+        unsettled++;
+        return true;
+    }
+
+    synchronized void remove(SpawnedCall<?> child) {
+        @Nullable SpawnedCall<?> next = child.nextSibling;
+        @Nullable SpawnedCall<?> previous = child.previousSibling;
+        if (previous != null) {
+            previous.nextSibling = next;
+        } else if (first == child) {
+            first = next;
+        } else {
+            return;
+        }
+        if (next != null) {
+            next.previousSibling = previous;
+        }
+        child.nextSibling = null;
+        child.previousSibling = null;
+        Objects.requireNonNull(counts).ended(child);
+        if (child.isSettled()) {
+            settled();
+        } else {
+            child.whenSettled(this::settled);
+        }
+    }
+
+    synchronized List<SpawnedCall<?>> all() {
+        List<SpawnedCall<?>> children = new ArrayList<>();
+        for (SpawnedCall<?> child = first; child != null; child = child.nextSibling) {
+            children.add(child);
+        }
+        return children;
+    }
+
+    /// Whether one of the newest children waits for resources: on this node, or in the queue of another one.
+    synchronized boolean anyWaitsForResources() {
+        int left = CHILDREN_LISTED_MAX;
+        for (SpawnedCall<?> child = first; child != null && left-- > 0; child = child.nextSibling) {
+            boolean waits = child.target() instanceof LocalExecution here
+                    ? here.state().waitsFor(Wait.RESOURCES)
+                    : child.isQueuedThere();
+            if (waits && !child.call().placement().rules().resources().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The children, as operators see them.
+    TaskDetails.Kin kin() {
+        List<SpawnedCall<?>> children = all();
+        List<TaskDetails.Child> some = children.stream()
+                .skip(Math.max(0, children.size() - CHILDREN_LISTED_MAX)) // the oldest are last, and may be stuck
+                .map(each ->
+                        new TaskDetails.Child(each.id(), each.call().function().name()))
+                .toList();
+        return new TaskDetails.Kin(Optional.empty(), some, children.size());
+    }
+
+    /// Counts the children, if there were any.
+    ///
+    /// @param hasEnded whether the parent has ended, which cancels the unfinished ones
+    synchronized Optional<FanOut> fanOut(int attempt, boolean hasEnded) {
+        return Optional.ofNullable(counts).map(it -> it.with(hasEnded ? List.of() : all(), attempt));
+    }
+
+    synchronized boolean isEmpty() {
+        return first == null;
+    }
+
+    /// Cancels the children, and takes no further one.
+    void end() {
+        synchronized (this) {
+            ended = true;
+        }
+        all().forEach(SpawnedCall::cancel);
+    }
+
+    synchronized boolean areSettled() {
+        return unsettled == 0;
+    }
+
+    /// Runs an action when all children are settled. It gets a thread, because it may settle the parent's parent, and
+    /// so on, deeper than a stack.
+    synchronized void whenSettled(Runnable action) {
+        if (unsettled == 0) {
+            Thread.startVirtualThread(action);
+        } else {
+            whenSettled = action;
+        }
+    }
+
+    private synchronized void settled() {
+        if (--unsettled == 0 && whenSettled instanceof Runnable action) {
+            whenSettled = null;
+            Thread.startVirtualThread(action);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.TaskBinding;
+import dev.hypha.spi.internal.ErrorGuard;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the function of an [Execution] on the current thread, and hands its result or exception to the [Endings].
+final class Invocation {
+
+    /// Wraps the throwable of a function, so that it can be returned like a result.
+    private record Thrown(Throwable thrown) {}
+
+    private Invocation() {}
+
+    static void run(Execution call) {
+        try {
+            if (!call.node.executions().processors().admits(call)) {
+                return;
+            }
+            if (!call.begin()) {
+                Endings.fail(call, Stops.failure(call, false));
+            } else if (CallRecorder.timesCalls()) {
+                CallRecorder.run(call);
+            } else {
+                String unusedOutcome = runFunction(call);
+            }
+        } catch (CallRefusedException e) {
+            Endings.fail(call, e.failure());
+        } catch (RuntimeException | Error e) {
+            Endings.broke(call, e);
+        }
+    }
+
+    /// Runs the function, and reports the outcome. The thread is no longer bound to the call then, because code that
+    /// depends on the outcome may run here, and is not part of the call.
+    ///
+    /// @return the name of the outcome in recordings
+    static String runFunction(Execution call) {
+        @Nullable Object returned = invokeObserved(call);
+        if (!(returned instanceof Thrown(Throwable thrown))) {
+            return Endings.end(call, returned, null);
+        }
+        if (call.isInline()) { // the codec may have to generate code for the fields of the exception
+            Thread.startVirtualThread(() -> ErrorGuard.untilMemory(() -> endWith(call, thrown)));
+            return CallRecorder.THREW;
+        }
+        return endWith(call, thrown);
+    }
+
+    private static String endWith(Execution call, Throwable thrown) {
+        // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
+        Failure failure = failureOf(call, thrown);
+        if (FullHeap.isCauseOf(failure)) {
+            call.node.executions().processors().heapWasFull(call);
+        }
+        return Endings.end(call, null, failure);
+    }
+
+    static Failure failureOf(Execution call, Throwable thrown) {
+        if (call.isStopping()) {
+            return Stops.failure(call, false);
+        }
+        if (thrown instanceof CallRefusedException refused) {
+            return refused.failure();
+        }
+        return new Failure.Threw(
+                ThrowableData.of(Frames.trimmed(thrown)).withHop(call.node(), call.attempt(), call.id()), call.node());
+    }
+
+    private static @Nullable Object invokeObserved(Execution call) {
+        @Nullable ExecutionObserver observer = call.observer();
+        if (observer == null) {
+            return invokeNamed(call);
+        }
+        observer.started();
+        try {
+            return invokeNamed(call);
+        } finally {
+            observer.left();
+        }
+    }
+
+    private static @Nullable Object invokeNamed(Execution call) {
+        return LogContext.KEPT ? LogContext.call(call, () -> invokeBound(call)) : invokeBound(call);
+    }
+
+    private static @Nullable Object invokeBound(Execution call) {
+        Thread current = Thread.currentThread();
+        @Nullable ClassLoader before = current.getContextClassLoader();
+        current.setContextClassLoader(call.unit.classes());
+        try {
+            return ScopedValue.where(TaskBinding.CURRENT, call).call(() -> invoke(call));
+        } finally {
+            current.setContextClassLoader(before); // an event loop runs many calls
+        }
+    }
+
+    private static @Nullable Object invoke(Execution call) {
+        try {
+            return invokeFunction(call);
+        } catch (Throwable thrown) {
+            return new Thrown(thrown);
+        } finally {
+            Sampling.leavesFunction(call);
+            if (call.familyOrNull() instanceof Family members) {
+                members.end();
+            }
+            if (!call.isInline()) {
+                boolean unusedFlag = Thread.interrupted(); // a late interrupt must not affect later code
+            }
+        }
+    }
+
+    private static @Nullable Object invokeFunction(Execution call) throws Throwable {
+        Object arguments = call.takeArguments(); // first, because this frees their buffer
+        FunctionDescriptor<?, ?> function = call.function();
+        @Nullable Object bound = call.unit.functions().receiverOf(function);
+        @Nullable FunctionInterceptor interceptor = call.unit.functions().interceptor();
+        Sampling.entersFunction(call);
+        return interceptor == null
+                ? invokeOn(function, bound, arguments)
+                : interceptor.invoke(function, bound, receiver -> invokeOn(function, receiver, arguments));
+    }
+
+    private static @Nullable Object invokeOn(
+            FunctionDescriptor<?, ?> function, @Nullable Object receiver, Object arguments) throws Throwable {
+
+        @SuppressWarnings("unchecked") // the arguments were made by or for this descriptor
+        FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
+        @Nullable Object value = typed.invoke(arguments, receiver);
+        return function.traits().awaited() ? awaited(function, value) : value;
+    }
+
+    private static @Nullable Object awaited(FunctionDescriptor<?, ?> function, @Nullable Object stage)
+            throws Throwable {
+        if (stage == null) {
+            throw new NullPointerException(function.name() + " returned null instead of a CompletionStage");
+        }
+        try {
+            return ((CompletionStage<?>) stage).toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            @Nullable Throwable cause = e.getCause();
+            throw cause == null ? e : cause;
+        }
+    }
+}

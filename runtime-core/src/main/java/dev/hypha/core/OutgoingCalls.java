@@ -1,0 +1,318 @@
+package dev.hypha.core;
+
+import dev.hypha.Call;
+import dev.hypha.Failure;
+import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.caller.CallerState.Event;
+import dev.hypha.core.internal.caller.HeldBack;
+import dev.hypha.core.internal.frames.CallKinds;
+import dev.hypha.core.internal.frames.Checkpoint;
+import dev.hypha.core.internal.frames.ControlFlags;
+import dev.hypha.core.internal.frames.ControlFrame;
+import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.frames.NestedFrame;
+import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.frames.ProgressFrame;
+import dev.hypha.core.internal.frames.SpawnFrame;
+import dev.hypha.spi.WireException;
+import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.Connection;
+import dev.hypha.transport.Features;
+import dev.hypha.transport.FrameType;
+import dev.hypha.transport.FrameWriter;
+import dev.hypha.transport.IncomingFrame;
+import dev.hypha.transport.IncomingFrame.RetainedBody;
+import dev.hypha.transport.internal.ManagedConnection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// The calls of one [CallerLink]: writes them, and turns the callee's frames into their events. [IncomingCalls] is the
+/// other side.
+///
+/// A call is added to [#calls] when it is written, by the one thread that may write at that time. The event loop
+/// removes it when the callee reports its end, which may be after its deadline.
+final class OutgoingCalls {
+
+    private final NodeParts node;
+    private final CallerLink link;
+    private final Connection connection;
+    private final HeldBack heldBack;
+
+    /// The calls whose nested calls outlast their outcomes, by id.
+    private final Map<Long, SpawnedCall<?>> nested = new ConcurrentHashMap<>();
+
+    private final IncomingResults results;
+
+    private final IdRing<SpawnedCall<?>> calls = new IdRing<>();
+
+    private long lastCallId;
+
+    /// The number of calls that were placed here, whether or not they are written yet.
+    private final AtomicLong placedCalls = new AtomicLong();
+
+    /// The number of calls that have ended. Only the event loop changes it.
+    private volatile long endedCalls;
+
+    OutgoingCalls(NodeParts node, CallerLink link) {
+        this.node = node;
+        this.link = link;
+        this.connection = link.connection();
+        this.heldBack = new HeldBack(ManagedConnection.of(connection).flow().queuedMax());
+        this.results = new IncomingResults(node, link.peerId());
+    }
+
+    IdRing<SpawnedCall<?>> calls() {
+        return calls;
+    }
+
+    /// The approximate number of outstanding calls: both counters change while they are read.
+    long outstanding() {
+        return placedCalls.get() - endedCalls;
+    }
+
+    /// Whether the callee has nothing left to report.
+    boolean isEmpty() {
+        return calls.isEmpty() && nested.isEmpty() && !heldBack.isHolding();
+    }
+
+    // ---- called by any thread
+
+    /// Sends the current attempt of a call, and then waits while too much is unwritten.
+    ///
+    /// @return false if the call has ended
+    boolean send(SpawnedCall<?> call) {
+        call.observer.placed(link.peerId(), call.attempt());
+        if (!call.goesTo(link)) {
+            return false;
+        }
+        placedCalls.incrementAndGet(); // now, because a loop places many before the first is written
+        connection.send(call);
+        if (heldBack.isHolding()) {
+            heldBack.awaitRoom(kindOf(call));
+        }
+        return true;
+    }
+
+    /// Forgets a call that is not written after all.
+    void notSent(SpawnedCall<?> call) {
+        placedCalls.decrementAndGet();
+        if (heldBack.isHolding()) {
+            heldBack.remove(kindOf(call), call);
+        }
+    }
+
+    void cancel(long callId, int flags) {
+        connection.send(new ControlFrame(FrameType.CANCEL, flags, callId));
+    }
+
+    private static long kindOf(SpawnedCall<?> call) {
+        return CallKinds.of(
+                call.call().function().id(),
+                call.priority(),
+                Demands.of(call.call().placement()),
+                !call.callers().isNone());
+    }
+
+    // ---- called by the thread that has the right to write
+
+    void write(SpawnedCall<?> spawned, FrameWriter out) {
+        if (link.isGivenUp() || link.isParted()) {
+            spawned.attemptFailed(
+                    new Failure.NotStarted("node " + link.peerId() + " was given up before the call was sent"), link);
+            return;
+        }
+        @Nullable EncodedArguments arguments = spawned.encoded; // first, as the end of the call removes them
+        if ((heldBack.isHolding() && heldBack.takes(kindOf(spawned), spawned))
+                || !spawned.writtenAs(lastCallId + 1, link)) {
+            return;
+        }
+        long id = ++lastCallId;
+        calls.put(id, spawned);
+        Call<?> call = spawned.call();
+        SpawnExtras more = spawned.known();
+        SpawnFrame.begin(
+                out,
+                id,
+                call,
+                spawned.sequence(),
+                spawned.attempt(),
+                spawned.priority(),
+                spawned.isDetached(),
+                more.deadlineNanos,
+                spawned.callers(),
+                link.knows(Features.TRACE_CONTEXT) ? spawned.trace() : null,
+                link.knows(Features.NAMES) ? call.name().orElse(null) : null,
+                link.knows(Features.LOG_CONTEXT) ? more.logEntries : LogEntries.NONE,
+                more.checkpoint);
+        if (arguments != null) {
+            arguments.appendTo(out);
+        } else {
+            SpawnArguments.write(spawned, out, SpawnArguments.agreed(spawned, link));
+        }
+    }
+
+    void dropped(SpawnedCall<?> call, CloseReason reason) {
+        if (reason.kind() != CloseReason.Kind.UNENCODABLE) {
+            link.closing();
+            call.attemptFailed(
+                    new Failure.NotStarted("the connection to " + link.peerId() + " closed before the call was sent ("
+                            + reason.message() + ")"),
+                    link);
+            return;
+        }
+        if (call.isUnder(calls, lastCallId)) {
+            calls.remove(lastCallId, call);
+            placedCalls.decrementAndGet();
+        }
+        call.fail(new Failure.Incompatible("HYP-WIRE-004", reason.message(), false));
+    }
+
+    // ---- called by the event loop
+
+    void onQueued(IncomingFrame frame) {
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call == null) {
+            return;
+        }
+        if ((frame.flags() & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
+            if ((frame.flags() & ControlFlags.QUEUED_AGAIN) == 0
+                    ? call.wins(Event.QUEUE, link)
+                    : call.wins(Event.QUEUE_AGAIN, link)) {
+                node.peers().moves().queuedThere(call, link);
+            }
+        } else if (call.wins(Event.QUEUE_AGAIN, link)) {
+            node.balancing().queued(call, link);
+        }
+    }
+
+    /// Keeps the encoded checkpoint: only the node that continues the task must be able to decode it.
+    void onCheckpoint(IncomingFrame frame) {
+        Checkpoint checkpoint = Checkpoint.read(frame.body());
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call != null) {
+            call.checkpointed(checkpoint, link);
+        }
+        connection.consumed(frame.size());
+    }
+
+    void onProgress(IncomingFrame frame) {
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call != null && !call.isDone()) {
+            call.progressed(ProgressFrame.read(frame.body()));
+        }
+    }
+
+    void onStarted(IncomingFrame frame) {
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        // from here on, losing the node means that the call may have run
+        boolean starts = call != null && call.wins(Event.START, link);
+        if ((frame.flags() & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
+            return;
+        }
+        if (call != null && starts) {
+            node.balancing().stopsWaiting(call);
+            connection.send(new ControlFrame(FrameType.PROCEED, 0, frame.id()));
+        } else {
+            boolean isTakenBack = call != null && CallerState.phase(call.state()) == CallerState.Phase.TAKEN_BACK;
+            cancel(frame.id(), isTakenBack ? ControlFlags.CANCEL_TAKES_BACK : 0);
+        }
+    }
+
+    void onOutcome(IncomingFrame frame) {
+        long size = frame.size();
+        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        if (call == null) {
+            if (frame.id() > lastCallId) {
+                throw new WireException("HYP-WIRE-001 an OUTCOME for call " + frame.id() + ", which was never made");
+            }
+        } else if (call.isDone()) { // its deadline has passed
+            remove(frame.id(), call);
+            boolean unusedWon = call.wins(Event.RUN, link);
+        } else if (frame.flags() != OutcomeFrame.SUCCESS) {
+            onFailure(frame, call);
+        } else if (IncomingResults.readsInline(call, frame)) {
+            remove(frame.id(), call);
+            results.read(call, frame.body());
+        } else {
+            RetainedBody body = frame.retain(); // first: if memory is short, the call ends with the connection
+            remove(frame.id(), call);
+            boolean unusedWon = call.wins(Event.RUN, link);
+            results.readLater(call, body, size);
+        }
+        connection.consumed(size);
+    }
+
+    private void onFailure(IncomingFrame frame, SpawnedCall<?> call) {
+        Failure failure = OutcomeFrame.readFailure(frame.flags(), frame.body());
+        if (failure instanceof Failure.Rejected && frame.body().remaining() > 0) {
+            call.extras().fitsLater = true;
+        } else if (failure instanceof Failure.NotStarted
+                && !link.isDraining()
+                && failure.equals(NodeParts.draining(link.peerId()))) {
+            link.onGoAway(0); // the refusal has overtaken that frame
+        }
+        remove(frame.id(), call);
+        call.attemptFailed(failure, link);
+    }
+
+    /// Fails a call for whose result there was no buffer.
+    void onSkipped(long id, long size) {
+        @Nullable SpawnedCall<?> call = calls.get(id);
+        if (call != null) {
+            remove(id, call);
+            call.fail(OutcomeFrame.unreadableResult(
+                    call.call().function(), new OutOfMemoryError("no direct buffer for " + size + " bytes")));
+        }
+        connection.consumed(size);
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // the event loop is the only writer
+    private void remove(long id, SpawnedCall<?> call) {
+        endedCalls++;
+        calls.remove(id, call);
+    }
+
+    void onNested(IncomingFrame frame) {
+        long id = frame.id();
+        if (NestedFrame.read(frame).remain()) {
+            if (calls.get(id) instanceof SpawnedCall<?> call
+                    && !nested.containsKey(id)
+                    && call.wins(Event.NESTED_REMAIN, link)) {
+                nested.put(id, call);
+            }
+        } else if (nested.remove(id) instanceof SpawnedCall<?> call) {
+            call.nestedEnded();
+        }
+        connection.consumed(frame.size());
+    }
+
+    void onBacklog(IncomingFrame frame) {
+        if ((frame.flags() & ControlFlags.BACKLOG_HOLDS) != 0) {
+            heldBack.hold(frame.id());
+        } else {
+            heldBack.release(frame.id()).forEach(connection::send);
+        }
+    }
+
+    void onReadComplete() {
+        results.startAll();
+    }
+
+    /// Ends the attempts of all calls. No thread writes or reads any more, so none changes from queued to started.
+    void onClosed(CloseReason reason) {
+        for (SpawnedCall<?> call : calls.all()) {
+            if (!call.isDetached() || call.isDone() || !node.peers().undecided().takes(call, link, reason)) {
+                call.attemptFailed(link.unanswered(call, reason), link);
+            }
+        }
+        for (long kind : heldBack.kinds()) {
+            heldBack.release(kind).forEach(each -> each.dropped(reason));
+        }
+        nested.values().forEach(SpawnedCall::nestedEnded);
+        nested.clear();
+    }
+}

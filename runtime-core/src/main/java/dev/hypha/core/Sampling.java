@@ -1,0 +1,57 @@
+package dev.hypha.core;
+
+import dev.hypha.core.internal.scheduling.Activity;
+import dev.hypha.core.internal.scheduling.Ticket;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// What the [Processors] of a node can see of a call: whether its function runs, and whether it computes.
+final class Sampling {
+    private Sampling() {}
+
+    /// Called when the arguments are decoded. That is slow the first time, and says nothing about the function.
+    static void entersFunction(Execution call) {
+        if (call.ticket instanceof Ticket<Execution> held) {
+            held.begins(System.nanoTime());
+        }
+        call.inFunction(true);
+    }
+
+    static void leavesFunction(Execution call) {
+        call.inFunction(false);
+        if (call.ticket != null) { // before the outcome, which may bring the next call
+            call.manyFollow = call.node.executions().processors().ended(call);
+        }
+    }
+
+    static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
+        Runnable uncount = call.node.executions().processors().countDelegation(call.profile());
+        call.family().worker = worker;
+        return () -> {
+            call.family().worker = null;
+            uncount.run();
+        };
+    }
+
+    static boolean isComputing(Execution call) {
+        return activity(call).computes();
+    }
+
+    static Activity activity(Execution call) {
+        if (!call.isInFunction()) {
+            return Activity.STARTS;
+        }
+        if (call.inPause || threadComputes(call)) {
+            return call.pauses ? Activity.COMPUTES_WITH_PAUSES : Activity.COMPUTES;
+        }
+        return call.isBlocked() || call.hasChildren() ? Activity.WAITS_FOR_CALLS : Activity.WAITS;
+    }
+
+    private static boolean threadComputes(Execution call) {
+        @Nullable Family members = call.familyOrNull();
+        @Nullable Supplier<Optional<Thread>> worker = members == null ? null : members.worker;
+        @Nullable Thread working = worker == null ? call.thread() : worker.get().orElse(null);
+        return working == null || JvmReadings.OF_THIS_JVM.computes(working);
+    }
+}

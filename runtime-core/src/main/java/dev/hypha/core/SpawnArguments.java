@@ -1,0 +1,98 @@
+package dev.hypha.core;
+
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import dev.hypha.transport.OutgoingBody;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the arguments of a spawned call as they were at `spawn`, for all its attempts: as a copy, or encoded.
+final class SpawnArguments {
+    private SpawnArguments() {}
+
+    /// The arguments as they were when the call was spawned, unless they are encoded.
+    static Object of(SpawnedCall<?> call) {
+        @Nullable Object saved = call.known().arguments;
+        return saved == null ? call.call().arguments() : saved;
+    }
+
+    /// Copies arguments that can change, unless that has been done. It must happen before `spawn` returns if they are
+    /// needed after that.
+    static void save(SpawnedCall<?> call) {
+        FunctionDescriptor<?, ?> function = call.call().function();
+        if (!function.traits().argumentsImmutable()
+                && call.encoded == null
+                && call.known().arguments == null
+                && !call.isDone()) {
+            call.extras().arguments =
+                    call.origin().isolation().arguments(function, call.call().arguments());
+        }
+    }
+
+    /// Returns the arguments of a call as a unit's function needs them.
+    @SuppressWarnings("ReferenceEquality") // descriptors are equal by identity
+    static Object forUnit(Unit unit, FunctionDescriptor<?, ?> function, SpawnedCall<?> call) {
+        @Nullable EncodedArguments encoded = call.encoded;
+        if (encoded != null) { // it was on another node, and the program may have changed its arguments since
+            return encoded.decode(function, unit.values());
+        }
+        boolean hasCallersClasses =
+                unit.isClassPath() || function == call.call().function();
+        if (!hasCallersClasses || call.mayRunAgain()) {
+            save(call);
+        }
+        if (hasCallersClasses) {
+            @Nullable Object saved = call.known().arguments;
+            return saved != null
+                    ? saved
+                    : unit.isolation().arguments(call.call().function(), of(call));
+        }
+        WireWriter out = Isolation.writer(call.origin().values());
+        write(call, out, null);
+        return function.readArguments(new WireReader(unit.values(), out.buffer().flip()));
+    }
+
+    /// Encodes the arguments now if they may change before the frame is written, or take long.
+    static void prepare(SpawnedCall<?> call, CallerLink link) {
+        FunctionDescriptor<?, ?> function = call.call().function();
+        @Nullable EncodedArguments before = call.encoded;
+        @Nullable ValueCodec agreed = agreed(call, link);
+        if (before == null
+                ? InlineValues.writesArguments(function, call.origin().valuesFor(agreed))
+                : before.suit(agreed)) {
+            return;
+        }
+        if (before != null) { // this node has other definitions than the last one
+            call.extras().arguments = before.decode(function, call.origin().values());
+            release(call);
+        }
+        OutgoingBody body = link.connection().newBody();
+        try {
+            write(call, body, agreed);
+        } catch (RuntimeException | Error e) {
+            body.close();
+            throw e;
+        }
+        call.encoded = new EncodedArguments(body, agreed);
+    }
+
+    @SuppressWarnings("unchecked") // the call was made with this function's own argument record
+    static void write(SpawnedCall<?> call, WireWriter out, @Nullable ValueCodec agreed) {
+        ((FunctionDescriptor<Object, ?>) call.call().function())
+                .writeArguments(of(call), call.origin().writer(out, agreed));
+    }
+
+    /// A unit on the callee has types of its own, on which nothing was agreed.
+    static @Nullable ValueCodec agreed(SpawnedCall<?> call, CallerLink link) {
+        return call.call().unit().isEmpty() ? link.agreed() : null;
+    }
+
+    static void release(SpawnedCall<?> call) {
+        @Nullable EncodedArguments arguments = call.encoded;
+        if (arguments != null) {
+            call.encoded = null;
+            arguments.release();
+        }
+    }
+}
