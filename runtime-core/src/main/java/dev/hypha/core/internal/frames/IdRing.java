@@ -53,7 +53,10 @@ public final class IdRing<T extends IdRing.Entry> {
                 before = current.getAcquire(index);
             } else {
                 hasLongLived = true;
-                longLived.put(before.idIn(this), before);
+                long idBefore = before.idIn(this);
+                if (before.isUnder(this, idBefore)) {
+                    longLived.put(idBefore, before);
+                }
                 before = null;
             }
         }
@@ -161,8 +164,11 @@ public final class IdRing<T extends IdRing.Entry> {
         AtomicReferenceArray<@Nullable T> larger = new AtomicReferenceArray<>(2 * old.length());
         for (int i = 0; i < old.length(); i++) {
             @Nullable T entry = old.getAcquire(i);
-            if (entry != null && isLive(entry)) {
-                larger.setPlain(index(entry.idIn(this), larger), entry);
+            if (entry != null) {
+                long id = entry.idIn(this); // once: a call that is retried elsewhere gets an id that another has here
+                if (entry.isUnder(this, id)) {
+                    larger.setPlain(index(id, larger), entry);
+                }
             }
         }
         return larger;
