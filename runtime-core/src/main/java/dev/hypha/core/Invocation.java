@@ -70,7 +70,7 @@ final class Invocation {
             return refused.failure();
         }
         return new Failure.Threw(
-                ThrowableData.of(Frames.trimmed(thrown)).withHop(call.node(), call.attempt(), call.id()), call.node());
+                ThrowableData.encoded(Frames.trimmed(thrown), call.values()).withHop(call.node(), call.attempt(), call.id()), call.node());
     }
 
     private static @Nullable Object invokeObserved(Execution call) {

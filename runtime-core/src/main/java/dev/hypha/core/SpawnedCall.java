@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Outcome.Failed;
@@ -191,7 +192,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         long before = applyAt(source, failure.mayHaveRun() ? Event.RUN : Event.NOT_RUN);
         if (before != CallerState.REFUSED && !CallerState.hasEnded(before)) {
             leaveNode();
-            new FailedAttempt(node, this, failure, source, before).follow();
+            new FailedAttempt(node, this, ThrownFields.decodedBy(origin().results(), failure), source, before).follow();
         }
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class ApplicationTypesTest extends WithWorkers {
     static final class Declined extends RuntimeException {
         final long cents;
+        final Map<String, Object> details = Map.of("at", new Timestamp(1), "codes", List.of(51));
 
         Declined(long cents) {
             this.cents = cents;
@@ -55,6 +56,8 @@ class ApplicationTypesTest extends WithWorkers {
         crashAndRestart();
         Submitted<String> found = durable.find("a", String.class).orElseThrow();
 
-        assertEquals(7, assertThrows(Declined.class, () -> found.joinRethrowing(Declined.class)).cents);
+        Declined thrown = assertThrows(Declined.class, () -> found.joinRethrowing(Declined.class));
+        assertEquals(7, thrown.cents);
+        assertEquals(new Declined(7).details, thrown.details);
     }
 }

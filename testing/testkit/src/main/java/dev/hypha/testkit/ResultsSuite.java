@@ -270,6 +270,8 @@ abstract class ResultsSuite extends ContractSuite {
 
             assertEquals("no more [tea]", thrown.getMessage());
             assertEquals(List.of("tea"), thrown.articles);
+            assertEquals(new ShopFunctions.Card("42"), thrown.refunded);
+            assertEquals(Map.of("left", 0, "card", thrown.refunded), thrown.details);
             assertEquals("reserve", thrown.getStackTrace()[0].getMethodName());
             assertTrue(Arrays.toString(thrown.getStackTrace()).contains("aCallerGetsTheFunctionsOwnException"));
             assertThrows(CallFailedException.class, () -> call.joinRethrowing(IOException.class));

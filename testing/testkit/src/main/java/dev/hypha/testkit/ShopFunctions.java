@@ -21,6 +21,8 @@ final class ShopFunctions {
 
     static final class OutOfStock extends Exception {
         final List<String> articles;
+        final Payment refunded = new Card("42");
+        final Map<String, Object> details = Map.of("left", 0, "card", refunded);
 
         OutOfStock(List<String> articles) {
             super("no more " + articles);
