@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.Gate;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeThread;

@@ -1,6 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.caller.Rooms;
+import dev.hypha.core.internal.code.Abilities;
+import dev.hypha.core.internal.code.UnitOffers;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
 import dev.hypha.spi.internal.NodeLog;

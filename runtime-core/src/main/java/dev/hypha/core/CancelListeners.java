@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.support.Once;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -15,6 +15,8 @@ import dev.hypha.core.internal.channels.ChannelReader;
 import dev.hypha.core.internal.channels.ChannelWriter;
 import dev.hypha.core.internal.channels.LocalChannelWriter;
 import dev.hypha.core.internal.channels.RemoteChannelWriter;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.DrainReport;
+import dev.hypha.core.internal.support.Once;
 import dev.hypha.transport.Transport;
 import java.time.Duration;
 import java.util.List;

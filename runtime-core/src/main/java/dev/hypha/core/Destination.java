@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.Call;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.code.Abilities;
+import dev.hypha.core.internal.code.UnitOffers;
 import dev.hypha.placement.Placer;
 import dev.hypha.placement.internal.Candidate;
 import dev.hypha.spi.NeedResources;

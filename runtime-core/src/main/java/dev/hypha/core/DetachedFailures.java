@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.Optional;

@@ -1,11 +1,16 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.CallOptions;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.caller.OpenCalls;
+import dev.hypha.core.internal.caller.RetryDecision;
+import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.support.TimeLimit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Cancellation;
 import dev.hypha.DrainReport;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.spi.internal.NodeLog;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.inspection.CallRecorder;
+import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.spi.internal.ErrorGuard;
 import org.jspecify.annotations.Nullable;
 

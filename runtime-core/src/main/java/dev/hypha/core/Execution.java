@@ -16,8 +16,14 @@ import dev.hypha.core.internal.callee.QueuedCall;
 import dev.hypha.core.internal.callee.RunningCall;
 import dev.hypha.core.internal.channels.ChannelEnd;
 import dev.hypha.core.internal.channels.ChannelOwner;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.inspection.CallRecorder;
+import dev.hypha.core.internal.inspection.CoarseClock;
+import dev.hypha.core.internal.inspection.ExecutionObserver;
+import dev.hypha.core.internal.inspection.Listeners;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.support.Fields;
@@ -51,6 +57,7 @@ abstract class Execution
                 ChannelOwner,
                 InterruptibleCall,
                 DelegatingCall,
+                CallRecorder.Recorded,
                 Runnable {
     private static final VarHandle IN_FUNCTION = Fields.handle(MethodHandles.lookup(), "inFunction", boolean.class);
 
@@ -365,8 +372,8 @@ abstract class Execution
         return CoarseClock.between(arrivedMillis, node.clock().millis());
     }
 
-    /// How long the call waited before it ran, or has waited until now.
-    final long queuedMillis() {
+    @Override
+    public final long queuedMillis() {
         return isStarted() ? CoarseClock.between(0, queuedMillis) : ageMillis();
     }
 

@@ -2,6 +2,10 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.callee.CallMemory;
+import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.callee.HeldCalls;
+import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.ReplayWindow;
 import dev.hypha.core.internal.frames.UnitFrame;

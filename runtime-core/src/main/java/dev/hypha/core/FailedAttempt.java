@@ -3,6 +3,10 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
+import dev.hypha.core.internal.caller.RetryDecision;
+import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.code.Abilities;
+import dev.hypha.core.internal.code.UnitOffers;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.

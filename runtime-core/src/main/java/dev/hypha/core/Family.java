@@ -2,7 +2,9 @@ package dev.hypha.core;
 
 import dev.hypha.Cancellation;
 import dev.hypha.core.internal.channels.ChannelEnd;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.support.Timers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.inspection.NodeEvents;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.internal.NodeLog;

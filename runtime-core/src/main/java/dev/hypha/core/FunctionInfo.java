@@ -1,6 +1,9 @@
 package dev.hypha.core;
 
-import java.util.regex.Pattern;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.support.FunctionNames;
+import dev.hypha.spi.FunctionDescriptor;
+import java.util.HexFormat;
 
 /// A function of a node, with the number of its tasks there.
 ///
@@ -10,7 +13,6 @@ import java.util.regex.Pattern;
 /// @param traits the properties that it declares
 /// @param load the number of its tasks
 public record FunctionInfo(String name, String id, Traits traits, FunctionLoad load) {
-    private static final Pattern INTERNAL = Pattern.compile("dev\\.hypha\\.[a-z]+\\.[a-z-]+");
 
     /// Whether a function belongs to Hypha or one of its libraries. These are named like `dev.hypha.graph.lead`,
     /// without a class.
@@ -18,7 +20,7 @@ public record FunctionInfo(String name, String id, Traits traits, FunctionLoad l
     /// @param name the function's name
     /// @return false for the functions of applications
     public static boolean isInternal(String name) {
-        return INTERNAL.matcher(name).matches();
+        return FunctionNames.isInternal(name);
     }
 
     /// The properties that a function declares.
@@ -28,4 +30,17 @@ public record FunctionInfo(String name, String id, Traits traits, FunctionLoad l
     /// @param nonBlocking whether it may run on event loops
     /// @param checkpointed whether it declares checkpoints
     public record Traits(boolean bound, boolean idempotent, boolean nonBlocking, boolean checkpointed) {}
+
+    static FunctionInfo of(BoundFunctions.Entry entry, FunctionLoad load) {
+        FunctionDescriptor<?, ?> function = entry.descriptor();
+        return new FunctionInfo(
+                function.name(),
+                HexFormat.of().toHexDigits(function.id()),
+                new Traits(
+                        !entry.isUnbound(),
+                        function.traits().idempotent(),
+                        function.traits().nonBlocking(),
+                        function.checkpointType() != null),
+                load);
+    }
 }

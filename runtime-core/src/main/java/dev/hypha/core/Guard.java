@@ -2,8 +2,10 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Verdicts;
+import dev.hypha.core.internal.inspection.NodeEvents;
 import dev.hypha.security.Access;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.Authorizer.Decision;

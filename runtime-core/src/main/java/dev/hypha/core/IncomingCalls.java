@@ -1,6 +1,10 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.callee.CallMemory;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.code.InlineValues;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.CallNumbers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFlags;

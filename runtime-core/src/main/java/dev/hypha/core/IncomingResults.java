@@ -1,6 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.caller.SharedThreads;
+import dev.hypha.core.internal.code.InlineValues;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.WireReader;

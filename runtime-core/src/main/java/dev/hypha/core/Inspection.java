@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
 import java.util.ArrayList;
@@ -127,7 +128,8 @@ public final class Inspection {
         Map<Long, FunctionLoad> loads = loads(FunctionDescriptor::id); // a name may have several signatures
         return node.functions().all().stream()
                 .filter(entry -> node.functions().isListed(entry.descriptor().name()))
-                .map(entry -> entry.info(loads.getOrDefault(entry.descriptor().id(), FunctionLoad.NONE)))
+                .map(entry -> FunctionInfo.of(
+                        entry, loads.getOrDefault(entry.descriptor().id(), FunctionLoad.NONE)))
                 .toList();
     }
 

@@ -2,7 +2,10 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
+import dev.hypha.core.internal.inspection.CallRecorder;
+import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -26,7 +29,7 @@ final class Invocation {
             if (!call.begin()) {
                 Endings.fail(call, Stops.failure(call, false));
             } else if (CallRecorder.timesCalls()) {
-                CallRecorder.run(call);
+                CallRecorder.run(call, () -> runFunction(call));
             } else {
                 String unusedOutcome = runFunction(call);
             }
@@ -70,7 +73,9 @@ final class Invocation {
             return refused.failure();
         }
         return new Failure.Threw(
-                ThrowableData.encoded(Frames.trimmed(thrown), call.values()).withHop(call.node(), call.attempt(), call.id()), call.node());
+                ThrowableData.encoded(Frames.trimmed(thrown), call.values())
+                        .withHop(call.node(), call.attempt(), call.id()),
+                call.node());
     }
 
     private static @Nullable Object invokeObserved(Execution call) {

@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.KeyMemory;
 import dev.hypha.spi.StableHash;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
@@ -9,6 +8,7 @@ import dev.hypha.NodeInfo;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.core.internal.bridge.UnitHost;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;
 import dev.hypha.security.SecurityProvider;

@@ -1,11 +1,14 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.core.internal.bridge.StoredRun;
+import dev.hypha.core.internal.caller.RetryDecision;
+import dev.hypha.core.internal.code.BoundFunctions;
+import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
 import dev.hypha.security.Identity;
 import dev.hypha.security.Permission;

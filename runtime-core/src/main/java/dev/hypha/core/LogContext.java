@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.inspection.ExecutionObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

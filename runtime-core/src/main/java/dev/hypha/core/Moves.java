@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.caller.Rooms;
 import dev.hypha.placement.internal.Chooser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;

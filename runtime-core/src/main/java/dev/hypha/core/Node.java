@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.DrainReport;
@@ -11,9 +10,16 @@ import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Taint;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.Handle;
+import dev.hypha.core.internal.caller.Scope;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.inspection.SpawnObserver;
+import dev.hypha.core.internal.support.Quiet;
+import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.core.internal.support.Timers;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.RuntimeEvent;

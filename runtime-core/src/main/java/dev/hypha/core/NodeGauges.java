@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.inspection.MeasuredCodec;
 import dev.hypha.spi.NodeReadings;
 import dev.hypha.spi.ServiceMetrics;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.caller.FunctionHealth;
 import dev.hypha.core.internal.frames.AvoidedFrame;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.spi.FunctionDescriptor;

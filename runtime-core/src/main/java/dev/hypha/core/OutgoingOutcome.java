@@ -1,8 +1,10 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ThrownFields;
+import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;

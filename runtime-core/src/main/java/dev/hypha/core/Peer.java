@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.spi.RuntimeEvent;
 import dev.hypha.spi.internal.ErrorGuard;

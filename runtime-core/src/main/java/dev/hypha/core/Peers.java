@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Endpoint;

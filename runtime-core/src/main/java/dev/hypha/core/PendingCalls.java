@@ -1,5 +1,7 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.inspection.CoarseClock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

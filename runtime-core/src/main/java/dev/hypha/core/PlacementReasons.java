@@ -8,6 +8,8 @@ import dev.hypha.NodeInfo;
 import dev.hypha.NodeRefusal;
 import dev.hypha.Placement;
 import dev.hypha.Strategy;
+import dev.hypha.core.internal.code.Abilities;
+import dev.hypha.core.internal.code.UnitOffers;
 import dev.hypha.placement.Placer;
 import dev.hypha.placement.internal.Chooser;
 import dev.hypha.placement.internal.Eligible;

@@ -1,7 +1,9 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.Gate;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.ProcessorQueue;
 import dev.hypha.core.internal.scheduling.Ticket;

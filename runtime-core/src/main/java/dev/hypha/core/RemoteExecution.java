@@ -1,11 +1,13 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.Progress;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.callee.CallMemory;
+import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.CheckpointFrame;
@@ -17,6 +19,7 @@ import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.scheduling.Ticket;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame.RetainedBody;

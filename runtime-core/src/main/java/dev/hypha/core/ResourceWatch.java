@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.HashMap;

@@ -1,5 +1,9 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.caller.EncodedArguments;
+import dev.hypha.core.internal.code.InlineValues;
+import dev.hypha.core.internal.code.Isolation;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.caller.SpawnExtras;
 import java.util.List;
 import java.util.Optional;
 

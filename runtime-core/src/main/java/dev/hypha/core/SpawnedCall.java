@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Outcome.Failed;
@@ -10,11 +9,17 @@ import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.CallerState.Event;
 import dev.hypha.core.internal.caller.CallerState.Phase;
+import dev.hypha.core.internal.caller.EncodedArguments;
+import dev.hypha.core.internal.caller.Handle;
+import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.frames.ThrownFields;
+import dev.hypha.core.internal.inspection.SpawnObserver;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.placement.internal.SpreadCounts;
 import dev.hypha.spi.FunctionDescriptor;

@@ -1,8 +1,8 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.Cancellation.Reason;
 import dev.hypha.Failure;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeThread;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
+import dev.hypha.core.internal.inspection.CoarseClock;
+import dev.hypha.core.internal.inspection.FairRing;
 import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.code.BoundFunctions;
 import java.util.List;
 
 /// Selects tasks of a node.

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.code.BoundFunctions;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.code.UnitOffers;
 import dev.hypha.placement.internal.NodesView;
 import dev.hypha.transport.Features;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.core.internal.callee.CalleeState.Wait;
+import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.support.TimeLimit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -17,7 +16,9 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.security.Access;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.Authorizer.Decision;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.spi.FunctionDescriptor;
 import java.util.List;
 import java.util.Map;

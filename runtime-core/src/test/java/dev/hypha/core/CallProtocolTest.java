@@ -8,6 +8,7 @@ import dev.hypha.Failure;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.frames.Callers;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.security.Authorizer;
 import dev.hypha.transport.FrameType;
 import java.util.List;

@@ -179,7 +179,7 @@ abstract class ChannelContract extends ChannelValuesContract {
     void whoWaitsLendsItsSlot() throws InterruptedException {
         ChannelReceiver receiver = receiver("slot");
         TestOwner running = new TestOwner(far);
-        far.parts().executions().gate().reenter(receiving);
+        far.parts().executions().gate().reenter(running);
         assertEquals(1, far.parts().executions().gate().running());
         FutureTask<Integer> reading = fork(() ->
                 ScopedValue.where(TaskBinding.CURRENT, running).call(() -> receiver.read(ByteBuffer.allocate(1))));

@@ -7,6 +7,7 @@ import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.ChannelSender;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;

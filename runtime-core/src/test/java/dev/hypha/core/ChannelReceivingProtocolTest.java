@@ -9,6 +9,7 @@ import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
 import dev.hypha.core.internal.channels.ChannelFrames;
 import dev.hypha.core.internal.channels.ChannelWriter;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.FrameType;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -12,6 +12,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.callee.Gate;
 import dev.hypha.spi.NeedResources;
 import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.testkit.internal.Await;
@@ -302,7 +303,8 @@ class ComputingCallsTest {
                 ? caller.peers().spawned().anyMatch(SpawnedCall::isQueuedThere)
                 : processors(other).waiting() == 1);
         Gate<Execution> slots = other.parts().executions().gate();
-        IntStream.rangeClosed(0, count).forEach(_ -> slots.reenter(new TestOwner(other))); // as parents do whose children have ended
+        IntStream.rangeClosed(0, count)
+                .forEach(_ -> slots.reenter(new TestOwner(other))); // as parents do whose children have ended
         try {
             HELD_NODES.clear();
             Await.until(() -> processors(other).waiting() == 0);

@@ -18,6 +18,7 @@ import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.spi.WireReader;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Endpoint;

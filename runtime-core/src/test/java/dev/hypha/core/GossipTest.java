@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportOptions;

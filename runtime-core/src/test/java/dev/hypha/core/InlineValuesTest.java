@@ -9,6 +9,7 @@ import dev.hypha.Call;
 import dev.hypha.JoinHandle;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.code.InlineValues;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;

@@ -9,6 +9,7 @@ import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.callee.KeyMemory;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

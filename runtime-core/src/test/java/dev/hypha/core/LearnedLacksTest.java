@@ -10,6 +10,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.FrameType;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.core.internal.support.Quiet;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
+import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.testkit.internal.Provokes;
 import dev.hypha.transport.Endpoint;
 import java.util.ArrayDeque;

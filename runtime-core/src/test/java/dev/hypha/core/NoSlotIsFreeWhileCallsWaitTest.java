@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
+import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Features;
 import java.time.Duration;

@@ -16,6 +16,7 @@ import dev.hypha.Placement;
 import dev.hypha.TaskId;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.security.Authorizer;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.spi.TaskBinding;

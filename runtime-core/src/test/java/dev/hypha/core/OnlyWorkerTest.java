@@ -10,6 +10,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.FrameType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

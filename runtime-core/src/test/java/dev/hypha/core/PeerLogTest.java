@@ -3,6 +3,7 @@ package dev.hypha.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.TransportOptions;

@@ -8,6 +8,7 @@ import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.security.Authorizer;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Features;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.JoinHandle;
 import dev.hypha.core.internal.frames.ControlFlags;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameType;
 import java.util.ArrayList;

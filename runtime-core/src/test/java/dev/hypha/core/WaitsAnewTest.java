@@ -7,6 +7,7 @@ import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.transport.FrameType;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.testkit.Probe;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Features;

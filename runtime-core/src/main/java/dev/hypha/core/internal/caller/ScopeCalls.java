@@ -1,0 +1,313 @@
+package dev.hypha.core.internal.caller;
+
+import dev.hypha.JoinHandle;
+import dev.hypha.JoinScope.Counts;
+import dev.hypha.Outcome;
+import dev.hypha.Progress;
+import dev.hypha.core.internal.callee.RunningCall;
+import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.spi.internal.NodeThread;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The state of a scope, guarded by the monitor of this object: its running calls, and the calls with
+/// unread outcomes.
+///
+/// @param <R> the type of the results
+final class ScopeCalls<R> {
+    /// For the listeners of a cancelled call, and for the way to its node and back.
+    private static final Duration REPORT_SLACK = Duration.ofSeconds(2);
+
+    private final int window;
+    private final Duration cancelGrace;
+
+    /// The number of calls that have an outcome, while their functions or nested calls still run.
+    private int unsettled;
+
+    /// When the last of them counts as abandoned, if its node reports nothing.
+    private TimeLimit abandonment = TimeLimit.NONE;
+
+    private final Set<Member<?>> running = new LinkedHashSet<>();
+    private int unread;
+    private long spawned;
+    private long succeeded;
+    private long failed;
+    private boolean cancelled;
+    private volatile @Nullable ProgressTeller<R> teller;
+
+    ScopeCalls(int window, Duration cancelGrace) {
+        if (window < 1) {
+            throw new IllegalArgumentException("the window of a scope must be at least 1, was " + window);
+        }
+        this.window = window;
+        this.cancelGrace = cancelGrace;
+    }
+
+    /// Calls whose outcomes are read together.
+    ///
+    /// @param <T> the type of the inputs for which the calls were spawned
+    final class Batch<T> {
+        private final Queue<Member<T>> ended = new ArrayDeque<>();
+        private int running;
+        private boolean abandoned;
+
+        boolean isIdle() {
+            synchronized (ScopeCalls.this) {
+                return running == 0 && ended.isEmpty();
+            }
+        }
+
+        /// Waits for the next call to end.
+        Member<T> next() throws InterruptedException {
+            return Objects.requireNonNull(nextOrRoom(false));
+        }
+
+        /// Waits for the next call to end, or for room in the window, which calls of other batches may leave.
+        ///
+        /// @param wantsRoom whether to return when there is room
+        /// @return null if there is room and no call has ended
+        @Nullable
+        Member<T> nextOrRoom(boolean wantsRoom) throws InterruptedException {
+            synchronized (ScopeCalls.this) {
+                while (true) {
+                    @Nullable Member<T> member = ended.poll();
+                    if (member != null) {
+                        member.read();
+                        unread--;
+                        ScopeCalls.this.notifyAll();
+                        return member;
+                    }
+                    if (wantsRoom && hasRoom()) {
+                        return null;
+                    }
+                    if (running == 0) {
+                        throw new NoSuchElementException("no call of the scope is unfinished or unread");
+                    }
+                    waitHere(TimeLimit.NONE);
+                }
+            }
+        }
+
+        /// Cancels the running calls. Their outcomes are not read any more.
+        void abandon() {
+            synchronized (ScopeCalls.this) {
+                abandoned = true;
+                unread -= ended.size();
+                ended.forEach(Member::read);
+                ended.clear();
+                ScopeCalls.this.notifyAll();
+            }
+            cancelIf(member -> member.batch == this);
+        }
+
+        /// Adds a call that was just spawned.
+        void add(T input, Handle<R> handle) {
+            Member<T> member = new Member<>(input, handle, this);
+            synchronized (ScopeCalls.this) {
+                ScopeCalls.this.running.add(member);
+                running++;
+                spawned++;
+                if (cancelled) {
+                    handle.cancel();
+                }
+            }
+            handle.whenEnded(member);
+            if (!Progress.NONE.equals(handle.progress())) {
+                member.progressed(handle); // it had progress before the listener was added
+            }
+        }
+    }
+
+    /// A call of the scope.
+    ///
+    /// @param <T> the type of the input for which it was spawned
+    final class Member<T> extends Handle.StackedWaiter {
+        private final T input;
+        private final Handle<R> handle;
+        private final Batch<T> batch;
+
+        private Member(T input, Handle<R> handle, Batch<T> batch) {
+            this.input = input;
+            this.handle = handle;
+            this.batch = batch;
+        }
+
+        T input() {
+            return input;
+        }
+
+        Outcome<R> outcome() {
+            return handle.outcomeNow();
+        }
+
+        /// Drops unreported progress of the call, because its outcome is read.
+        private void read() {
+            @Nullable ProgressTeller<R> known = teller;
+            if (known != null) {
+                known.forget(handle);
+            }
+        }
+
+        @Override
+        public void progressed(Handle<?> unusedAsItIsKnown) {
+            @Nullable ProgressTeller<R> known = teller;
+            if (known != null) {
+                known.reported(handle);
+            }
+        }
+
+        @Override
+        public void ended(Handle<?> unusedAsItIsKnown) {
+            synchronized (ScopeCalls.this) {
+                running.remove(this);
+                if (!handle.isSettled()) {
+                    unsettled++;
+                    abandonment = TimeLimit.of(cancelGrace.plus(REPORT_SLACK));
+                    handle.whenSettled(ScopeCalls.this::settled);
+                }
+                batch.running--;
+                if (batch.abandoned) {
+                    read();
+                } else {
+                    batch.ended.add(this);
+                    unread++;
+                }
+                if (handle.failureNow() == null) {
+                    succeeded++;
+                } else {
+                    failed++;
+                }
+                ScopeCalls.this.notifyAll();
+            }
+        }
+    }
+
+    private synchronized void settled() {
+        unsettled--;
+        notifyAll();
+    }
+
+    /// Waits until the window has room.
+    ///
+    /// @return false if the scope is cancelled
+    synchronized boolean awaitRoom() throws InterruptedException {
+        while (!cancelled && isFull()) {
+            if (running.isEmpty()) {
+                throw new IllegalStateException("the scope's window of " + window
+                        + " is full of unread outcomes; read them by next(), or open it with a larger window");
+            }
+            waitHere(TimeLimit.NONE);
+        }
+        return !cancelled;
+    }
+
+    private boolean isFull() {
+        return running.size() + unread >= window;
+    }
+
+    synchronized boolean hasRoom() {
+        return !cancelled && !isFull();
+    }
+
+    synchronized boolean isCancelled() {
+        return cancelled;
+    }
+
+    /// Sets the listener of the calls' progress.
+    ///
+    /// @return false if there already is one
+    synchronized boolean tell(ProgressTeller<R> listening) {
+        if (teller != null) {
+            return false;
+        }
+        teller = listening;
+        return true;
+    }
+
+    /// The calls without an outcome, in the order in which they were spawned.
+    synchronized List<JoinHandle<R>> running() {
+        List<JoinHandle<R>> handles = new ArrayList<>(running.size());
+        running.forEach(each -> handles.add(each.handle));
+        return Collections.unmodifiableList(handles);
+    }
+
+    synchronized Counts counts() {
+        return new Counts(spawned, succeeded, failed);
+    }
+
+    /// Cancels all calls, and prevents new ones.
+    void cancel() {
+        synchronized (this) {
+            cancelled = true;
+            notifyAll();
+        }
+        cancelIf(_ -> true);
+    }
+
+    private void cancelIf(Predicate<Member<?>> chosen) {
+        List<Member<?>> cancelling;
+        synchronized (this) {
+            cancelling = new ArrayList<>(running);
+        }
+        for (Member<?> each : cancelling) {
+            if (chosen.test(each)) {
+                each.handle.cancel();
+            }
+        }
+    }
+
+    /// Waits until no call or nested call runs, and the listener has returned. An interrupt does not end the wait, but
+    /// is kept
+    /// for later code.
+    void awaitEnd() {
+        boolean interrupted = false;
+        synchronized (this) {
+            while (!running.isEmpty() || (unsettled > 0 && !abandonment.isOver() && !NodeThread.isCurrent())) {
+                try {
+                    waitHere(running.isEmpty() ? abandonment : TimeLimit.NONE);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        }
+        @Nullable ProgressTeller<R> known = teller;
+        if (known != null) {
+            known.close();
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Waits once on this monitor; callers must then check their condition again. If a running call waits, it
+    /// lends out its slot.
+    @SuppressWarnings("WaitNotInLoop") // the callers have the loops
+    private void waitHere(TimeLimit limit) throws InterruptedException {
+        @Nullable RunningCall current = RunningCall.currentOrNull();
+        if (current != null) {
+            current.blocked();
+        }
+        try {
+            if (limit.isNone()) {
+                wait();
+            } else {
+                wait(Math.max(1, TimeUnit.NANOSECONDS.toMillis(limit.remainingNanos())));
+            }
+        } finally {
+            if (current != null) {
+                current.unblocked();
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.hypha.core.internal.inspection;
+
+import dev.hypha.Failure;
+import dev.hypha.NodeId;
+import dev.hypha.spi.CallListener;
+import dev.hypha.spi.OutcomeKind;
+import dev.hypha.spi.TraceContext;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reports a spawned call to its listener, and logs exceptions of the listener.
+public final class SpawnObserver {
+    public static final SpawnObserver NONE = new SpawnObserver(CallListener.NONE);
+
+    private final CallListener listener;
+
+    /// The position of the current attempt in a trace.
+    private volatile @Nullable TraceContext trace;
+
+    public SpawnObserver(CallListener listener) {
+        this.listener = listener;
+    }
+
+    public void placed(NodeId where, int attempt) {
+        try {
+            @Nullable TraceContext now = listener.placed(where, attempt).orElse(null);
+            if (now != null || trace != null) {
+                trace = now;
+            }
+        } catch (Throwable e) {
+            Listeners.failed(e);
+        }
+    }
+
+    @Nullable
+    public TraceContext trace() {
+        return trace;
+    }
+
+    public void refused(Failure why) {
+        try {
+            listener.refused(why);
+        } catch (Throwable e) {
+            Listeners.failed(e);
+        }
+    }
+
+    public void retried(Failure why) {
+        try {
+            listener.retried(why);
+        } catch (Throwable e) {
+            Listeners.failed(e);
+        }
+    }
+
+    public void migrated(Failure why) {
+        try {
+            listener.migrated(why);
+        } catch (Throwable e) {
+            Listeners.failed(e);
+        }
+    }
+
+    public void ended(@Nullable Failure failure) {
+
+        try {
+            if (failure == null) {
+                listener.ended(OutcomeKind.SUCCEEDED, Optional.empty());
+            } else {
+                listener.ended(OutcomeKind.of(failure), Optional.of(failure));
+            }
+        } catch (Throwable e) {
+            Listeners.failed(e);
+        }
+    }
+}
