@@ -4,6 +4,7 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hypha.core.GateRaces;
 import dev.hypha.core.IdRingRaces;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -18,9 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jcstress.Main;
 import org.openjdk.jcstress.infra.processors.JCStressTestProcessor;
 
@@ -31,9 +31,22 @@ class RacesTest {
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @ValueSource(classes = {IdRingRaces.class, WriteQueueRaces.class})
-    void memoryOrderHolds(Class<?> races) throws IOException, InterruptedException {
+    @Test
+    void memoryOrderOfGate() throws Exception {
+        run(GateRaces.class);
+    }
+
+    @Test
+    void memoryOrderOfIdRing() throws Exception {
+        run(IdRingRaces.class);
+    }
+
+    @Test
+    void memoryOrderOfWriteQueue() throws Exception {
+        run(WriteQueueRaces.class);
+    }
+
+    private void run(Class<?> races) throws IOException, InterruptedException {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "a race needs two processors");
         generateHarness(races);
         List<String> command = new ArrayList<>(
