@@ -5,6 +5,7 @@ import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Placement;
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.testkit.internal.mix.Checker;
 import dev.hypha.testkit.internal.mix.Invariant;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Finds what the nodes of a cluster hold for calls. At rest, all of that has leaked.
@@ -20,15 +22,26 @@ interface Leaks {
     /// For nodes that also have other work, and so never rest.
     Leaks UNCHECKED = List::of;
 
+    int TASKS_SHOWN_MAX = 3;
+
     List<Violation> find() throws InterruptedException;
 
     /// Reads nodes of this JVM.
     static List<Violation> of(DistributedRuntime client, Collection<? extends DistributedRuntime> workers) {
         return Stream.concat(Stream.of(client), workers.stream())
-                .flatMap(node -> Checker.checkHeld(
-                        node.self().id().name(), NodeBridge.of(node).held())
-                        .stream())
+                .flatMap(node -> of(node).stream())
                 .toList();
+    }
+
+    private static List<Violation> of(DistributedRuntime node) {
+        Map<String, Long> held = NodeBridge.of(node).held();
+        return held.isEmpty()
+                ? List.of()
+                : Checker.checkHeld(
+                        node.self().id() + ", with the tasks "
+                                + ((ClusterRuntime) node)
+                                        .tasks().stream().limit(TASKS_SHOWN_MAX).toList() + ",",
+                        held);
     }
 
     /// Reads a client, and asks workers that each have their own process.
