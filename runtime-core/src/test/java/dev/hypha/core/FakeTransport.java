@@ -70,6 +70,13 @@ public final class FakeTransport implements Transport {
             dialled.clear();
         }
 
+        /// Breaks all connections for the sides that have dialled. The others notice nothing, as behind a firewall.
+        void cutCallers() {
+            List<Side> cut = List.copyOf(dialled);
+            dialled.clear();
+            cut.forEach(each -> each.execute(() -> each.end(new CloseReason(CloseReason.Kind.BROKEN, "reset"))));
+        }
+
         /// Prevents the dialling sides from writing until the returned action runs.
         Runnable hold() {
             List<Side> held = List.copyOf(dialled);

@@ -10,6 +10,7 @@ import dev.hypha.ThrowableData;
 import dev.hypha.Toleration;
 import dev.hypha.core.internal.bridge.UnitOffer;
 import dev.hypha.core.internal.frames.AvoidedFrame;
+import dev.hypha.core.internal.frames.CallKinds;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.Checkpoint;
@@ -19,6 +20,7 @@ import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FunctionsFrame;
 import dev.hypha.core.internal.frames.LogEntries;
+import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
@@ -112,6 +114,15 @@ enum GoldenCallFrame {
     STARTED_AWAITING(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, 9), null),
     PROCEED(new ControlFrame(FrameType.PROCEED, 0, 9), null),
     CANCEL(new ControlFrame(FrameType.CANCEL, 0, 9), null),
+    CANCEL_EXPIRED(new ControlFrame(FrameType.CANCEL, ControlFlags.CANCEL_EXPIRED, 9), null),
+    NESTED_REMAIN(new NestedFrame(9, true), null),
+    NESTED_ENDED(new NestedFrame(9, false), null),
+    BACKLOG(
+            new ControlFrame(
+                    FrameType.BACKLOG,
+                    ControlFlags.BACKLOG_HOLDS,
+                    CallKinds.of(idOfAdd(), -3, Demands.of(demanding()), true)),
+            null),
     GOAWAY(new ControlFrame(FrameType.GOAWAY, 0, 0), null),
     GOAWAY_SETTLED(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0), null),
     FACTS(facts(), facts()),
@@ -189,6 +200,7 @@ enum GoldenCallFrame {
             case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
+            case CANCEL_EXPIRED, NESTED_REMAIN, NESTED_ENDED, BACKLOG -> null;
             case QUEUED_FOR_PROCESSOR, QUEUED_AGAIN, ROOM_PROCESSOR, ROOM_STUCK, ROOM_RECOVERED -> null;
             case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;
             default ->

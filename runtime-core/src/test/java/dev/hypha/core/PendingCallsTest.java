@@ -2,16 +2,22 @@ package dev.hypha.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
+import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.testkit.internal.Await;
+import dev.hypha.transport.FrameType;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The outcomes of calls that end between two attempts.
@@ -71,5 +77,37 @@ class PendingCallsTest extends ChannelProtocolFixture {
         assertEquals(
                 new Failure.Cancelled(true, false),
                 assertInstanceOf(Outcome.Failed.class, outcome).failure());
+    }
+
+    @Test
+    void aDeadlineNamesTheLastFailure() throws InterruptedException {
+        peer.accept();
+        var call = (SpawnedCall<?>) spawnWithALongPause();
+        loseAttempt(call);
+
+        call.expire();
+
+        CallFailedException thrown = assertThrows(CallFailedException.class, call::join);
+        Failure.TimedOut timedOut = assertInstanceOf(Failure.TimedOut.class, thrown.failure());
+        assertTrue(timedOut.mayHaveRun());
+        assertEquals(Optional.of(new Failure.Lost(PEER)), timedOut.lastFailure());
+        assertTrue(thrown.getMessage().contains("node peer was lost"), thrown::getMessage);
+        assertEquals(Optional.empty(), new Failure.TimedOut(timedOut.phase(), timedOut.timeout()).lastFailure());
+    }
+
+    @Test
+    void aDeniedRetryDoesNotDenyTheFirstAttempt() throws InterruptedException {
+        peer.accept();
+        JoinHandle<String> handle = node.spawn(
+                TestFunctionsCalls.goOn("mine").on(Placement.onNode(PEER)).retrying(RetryPolicy.upTo(2)));
+        for (Failure each : List.of(new Failure.Evicted(PEER, "a taint"), new Failure.Denied(PEER, "a new rule"))) {
+            peer.connection.send(
+                    new OutcomeFrame.Refusal(peer.next(FrameType.SPAWN).id(), each));
+        }
+
+        Failure failure = assertThrows(CallFailedException.class, handle::join).failure();
+        assertEquals("HYP-AUTH-001", failure.code());
+        assertTrue(failure.mayHaveRun());
+        assertTrue(failure.message().matches(".*a new rule.*a taint.*"), failure::message);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hypha.testkit;
 
+import dev.hypha.Call;
 import dev.hypha.JoinScope;
 import dev.hypha.Progress;
 import dev.hypha.TaskContext;
@@ -34,5 +35,32 @@ final class ScopeFunctions {
         }
         Probe.named(probe).mark("reported");
         Probe.named(probe).awaitOpen();
+    }
+
+    /// Waits until it is stopped, and then cleans up until the test opens the probe.
+    @DistributedFunction
+    static void cleansUp(String probe) throws InterruptedException {
+        Probe.named(probe).mark("started");
+        try {
+            Thread.sleep(Duration.ofMinutes(1));
+        } finally {
+            Probe.named(probe)
+                    .mark(TaskContext.current()
+                            .cancellation()
+                            .reason()
+                            .orElseThrow()
+                            .name());
+            Probe.named(probe).awaitOpen();
+            Probe.named(probe).mark("clean");
+        }
+    }
+
+    /// Returns while a call that is nested some levels below it runs [#cleansUp].
+    @DistributedFunction
+    static void leavesNested(String probe, int levels) throws InterruptedException {
+        Call<Void> child =
+                levels == 1 ? ScopeFunctionsCalls.cleansUp(probe) : ScopeFunctionsCalls.leavesNested(probe, levels - 1);
+        var _ = TaskContext.current().runtime().spawn(child.on(ContractSuite.WORKERS));
+        Probe.named(probe).await("started", 1);
     }
 }

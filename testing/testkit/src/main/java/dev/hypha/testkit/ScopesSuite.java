@@ -1,13 +1,16 @@
 package dev.hypha.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Failure;
 import dev.hypha.InputOutcome;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -167,5 +170,46 @@ abstract class ScopesSuite extends ContractSuite {
                     () -> scope.spawn(
                             ContractFunctionsCalls.blocks(probe.name()).on(WORKERS)));
         }
+    }
+
+    @Test
+    void closingWaitsForNestedCallsButTheOutcomeDoesNot() throws InterruptedException {
+        Probe probe = Probe.create();
+        JoinScope<Void> scope = cluster(FixtureSpec.of(2)).caller().scope(1);
+        result(scope.spawn(ScopeFunctionsCalls.leavesNested(probe.name(), 3).on(WORKERS)));
+
+        closeAndOpen(scope, probe);
+
+        assertEquals(List.of("started", "CANCELLED", "clean", "closed"), probe.marks());
+    }
+
+    @Test
+    void closingWaitsForTheFunctionOfACallThatHasTimedOut() throws InterruptedException {
+        Probe probe = Probe.create();
+        ClusterFixture cluster = cluster();
+        for (long millis = 100;
+                probe.count("started") == 0;
+                millis *= 2) { // on a busy machine it expires before it starts
+            probe = Probe.create();
+            JoinScope<Void> scope = cluster.caller().<Void>scope(1).within(Duration.ofMillis(millis));
+            assertInstanceOf(
+                    Failure.TimedOut.class,
+                    failure(scope.spawn(
+                            ScopeFunctionsCalls.cleansUp(probe.name()).on(WORKERS))));
+            closeAndOpen(scope, probe);
+        }
+
+        assertEquals(List.of("started", "DEADLINE", "clean", "closed"), probe.marks());
+    }
+
+    /// Opens the probe when closing the scope waits, or has returned.
+    private static void closeAndOpen(JoinScope<?> scope, Probe probe) throws InterruptedException {
+        Thread closing = Thread.startVirtualThread(() -> {
+            scope.close();
+            probe.mark("closed");
+        });
+        probe.await("wait of close", () -> closing.getState() != Thread.State.RUNNABLE);
+        probe.open();
+        closing.join();
     }
 }
