@@ -196,7 +196,8 @@ public interface JoinScope<R> extends AutoCloseable {
     /// Asks all unfinished calls to stop; the scope spawns no further ones. Outcomes can still be read.
     void cancel();
 
-    /// Cancels what is unfinished, and waits until every call has ended or is reported as abandoned.
+    /// Cancels what is unfinished, and waits until every call has ended or is reported as abandoned. That includes
+    /// nested calls, and functions that still run after their deadline.
     ///
     /// An interrupt does not cut the wait short; it is set again at the end.
     @Override

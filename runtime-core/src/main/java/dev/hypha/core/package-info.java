@@ -4,8 +4,10 @@
 ///
 /// Start at [Node]; [NodeParts] contains the objects that its parts share. A call that this node spawns is a
 /// [SpawnedCall]: the [Dispatcher] places it on one of the [Destinations], and a [FailedAttempt] decides by
-/// [RetryDecision] what follows. A call that this node runs is an [Execution]; its superclasses contain its state, the
-/// data that its function can read, its listener, and how it is stopped. A call that stays on this node has both
+/// [RetryDecision] what follows. A call that this node runs is an [Execution]: it enters by the [Admission], runs in an
+/// [Invocation], and leaves by the [Endings]. Their states are in `internal.caller` and `internal.callee`.
+///
+/// A call that stays on this node has both
 /// objects. Between nodes, a [CallerLink] sends calls to one other node, and a [CalleeSession] receives the calls of
 /// one. Each of them implements one side of the exchange in `docs/protocol.md`, whose frames are in `internal.frames`.
 /// Channels between tasks are in `internal.channels`, and the choice of a node for a call is in module `placement`.
