@@ -44,7 +44,7 @@ public final class Stalls {
     /// Lets the calling thread stall or give way. Rewritten classes call it, with constants.
     public static void point(String type, String place) {
         Scheduler scheduler = Scheduler.current();
-        if (scheduler.thread().atomic == 0 && scheduler.stalls().enabled && !scheduler.isInitializing()) {
+        if (scheduler.thread().atomic == 0 && !scheduler.isInitializing()) {
             scheduler.stalls().reach(type, place);
         }
     }
@@ -58,7 +58,8 @@ public final class Stalls {
             point.stallsLeft = random.nextInt(slowClass ? 6 : oneSlowPointIn) == 0 ? STALLS_PER_POINT : 0;
             points.put(place, point);
         }
-        if (point.stallsLeft > 0 && random.nextBoolean()) {
+        if (!enabled) { return; }
+if (point.stallsLeft > 0 && random.nextBoolean()) {
             point.stallsLeft--;
             stall();
         } else if (random.nextInt(oneSwitchIn) == 0) {

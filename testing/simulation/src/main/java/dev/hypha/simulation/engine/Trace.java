@@ -80,10 +80,9 @@ public final class Trace {
     public static String frames(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(each ->
-                        each.getModuleName() == null && !each.getClassName().startsWith(Trace.class.getPackageName()))
+                        each.getModuleName() == null && !each.getClassName().matches(".*simulation.(engine|standins).*"))
                 .limit(FRAMES_MAX)
-                .map(each -> each.getClassName().replaceAll(".*\\.", "") + "." + each.getMethodName() + ":"
-                        + each.getLineNumber())
+                .map(each -> each.getClassName().replaceAll(".*\\.", "") + "." + each.getMethodName() + (each.getLineNumber() < 0 ? "" : ":" + each.getLineNumber()))
                 .collect(Collectors.joining(" < "));
     }
 }

@@ -1,5 +1,8 @@
 package dev.hypha.simulation.scenario;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.core.FencePolicy;
@@ -34,11 +37,15 @@ final class Faults {
     private static final Duration LONG_HOLD = Duration.ofMillis(1_500);
 
     private final Scheduler scheduler = Scheduler.current();
-    private final RandomGenerator random;
+    private final List<Fault> choices = new ArrayList<>(List.of(Fault.values()));
+private final RandomGenerator random;
     private final Cluster cluster;
     private final Journal journal;
 
-    Faults(Cluster cluster, Journal journal, RandomGenerator random) {
+    Faults(Cluster cluster, Journal journal, Mix mix, RandomGenerator random) {
+choices.addAll(List.of(Fault.HALF_OPEN, Fault.DECLARE_DEAD)); // the two sides then disagree, which is hardest
+if (mix.used().contains(Feature.LARGE_RESULTS)) { // only both together fill a connection's queue
+choices.addAll(Collections.nCopies(choices.size(), Fault.HOLD)); }
         this.cluster = cluster;
         this.journal = journal;
         this.random = random;
@@ -46,7 +53,7 @@ final class Faults {
 
     void injectOne() throws InterruptedException {
         pause();
-        Fault fault = anyOf(List.of(Fault.values()));
+        Fault fault = anyOf(choices);
         if (cluster.workersUp().isEmpty()) {
             return;
         }
@@ -63,7 +70,7 @@ final class Faults {
                     link.breakOff(false);
                     link.peer().breakOff(false);
                 });
-            case HALF_OPEN -> breakLinks(victim, link -> link.breakOff(random.nextInt(3) == 0));
+            case HALF_OPEN -> breakLinks(victim, link -> link.breakOff(random.nextBoolean()));
             case HOLD -> hold(victim.node.id().name());
             case RENEW -> victim.transport.links().forEach(SimulatedLink::renew);
             case SUSPECT -> suspect(victim.node.id());

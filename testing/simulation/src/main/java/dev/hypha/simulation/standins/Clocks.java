@@ -92,7 +92,9 @@ public final class Clocks {
 
     /// Waits for a condition whose change unparks this thread.
     static boolean parkUntil(BooleanSupplier condition, long nanos) throws InterruptedException {
-        long start = nanoTime();
+        if (Threads.currentThread() instanceof NodeThread) {
+Scheduler.current().trace().violated(Invariant.NO_WAITING, "a timer or an event loop waited", Trace.frames(new Throwable().getStackTrace())); }
+long start = nanoTime();
         while (!Thread.interrupted()) {
             long left = nanos - (nanoTime() - start);
             if (condition.getAsBoolean() || left <= 0) {

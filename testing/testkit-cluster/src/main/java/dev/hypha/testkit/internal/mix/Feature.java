@@ -5,7 +5,7 @@ public enum Feature {
     /// The function sleeps for up to 64 ms.
     SLEEPING(2),
     /// It sleeps for seconds, so that calls that wait for it without a need are noticed.
-    LONG(8),
+    LONG(3),
     /// It is CPU-bound.
     COMPUTING(5),
     /// It is `nonBlocking`.
@@ -41,7 +41,7 @@ public enum Feature {
     /// Its argument has up to 120 KB.
     LARGE_ARGUMENTS(6),
     /// Its result has up to 600 KB.
-    LARGE_RESULTS(6),
+    LARGE_RESULTS(2),
     /// Its caller overwrites the argument after `spawn`.
     CHANGED_ARGUMENTS(2);
 
@@ -52,8 +52,7 @@ public enum Feature {
         this.oneIn = oneIn;
     }
 
-    /// Whether it takes so much time that few mixes should have it.
-    boolean isCostly() {
-        return this == LONG || this == STUBBORN || this == LARGE_RESULTS;
+    /// Few mixes have what takes much time. Most sleep, as calls would otherwise hardly overlap.
+int percentOfMixes() { return switch (this) { case LONG, STUBBORN, LARGE_RESULTS -> 8; case SLEEPING -> 80; default -> 45; };
     }
 }

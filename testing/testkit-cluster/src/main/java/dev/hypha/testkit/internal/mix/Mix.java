@@ -18,22 +18,27 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
     /// The grace period that nodes need to abandon a [Feature#STUBBORN] function. A shorter one is not allowed.
     public static final Duration GRACE = Duration.ofSeconds(1);
 
-    /// Draws the features.
-    public static Mix of(long seed) {
-        RandomGenerator random = new SplittableRandom(seed);
-        Set<Feature> used = EnumSet.noneOf(Feature.class);
-        Set<Feature> stressed = EnumSet.noneOf(Feature.class);
-        for (Feature each : Feature.values()) {
-            if (random.nextInt(100) < (each == Feature.SLEEPING ? 80 : each.isCostly() ? 15 : 45)) {
-                used.add(each);
-                if (random.nextInt(4) == 0
-                        && !Set.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN)
-                                .contains(each)) {
-                    stressed.add(each);
-                }
-            }
-        }
-        return new Mix(seed, used, stressed);
+    /// Features that fill a node or a connection, but only together, and only if few others end calls early.
+private static final List<Set<Feature>> JAMS = List.of(
+EnumSet.of(Feature.LONG, Feature.RESOURCES, Feature.LARGE_ARGUMENTS),
+EnumSet.of(Feature.LONG, Feature.PROCESSORS, Feature.SLEEPING),
+EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING));
+
+/// In most calls, these would make a seed take too long.
+private static final Set<Feature> NEVER_STRESSED = EnumSet.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN);
+
+/// Draws the features.
+public static Mix of(long seed) {
+RandomGenerator random = new SplittableRandom(seed);
+Set<Feature> jam = random.nextInt(7) == 0 ? JAMS.get(random.nextInt(JAMS.size())) : Set.of();
+Set<Feature> used = EnumSet.noneOf(Feature.class);
+Set<Feature> stressed = EnumSet.noneOf(Feature.class);
+for (Feature each : Feature.values()) {
+if (jam.contains(each) || random.nextInt(jam.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
+used.add(each);
+if ((jam.contains(each) || random.nextInt(4) == 0) && !NEVER_STRESSED.contains(each)) { stressed.add(each); }
+}}
+return new Mix(seed, used, stressed);
     }
 
     /// Draws a time between a microsecond and 64 ms, with each order of magnitude about as likely.
@@ -46,7 +51,7 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
         RandomGenerator random = random(call, "features");
         Set<Feature> drawn = EnumSet.noneOf(Feature.class);
         for (Feature each : used) {
-            if (stressed.contains(each) ? random.nextInt(5) > 0 : random.nextInt(each.oneIn) == 0) {
+            if (stressed.contains(each) ? random.nextInt(3) > 0 : random.nextInt(each.oneIn) == 0) {
                 drawn.add(each);
             }
         }

@@ -58,7 +58,9 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         if (drawn.contains(NESTED) || drawn.contains(CHANNELS)) { // it would hold what its children wait for
             drawn.removeAll(EnumSet.of(RESOURCES, PROCESSORS));
         }
-        if (drawn.contains(DETACHED)) {
+        if (drawn.contains(PROCESSORS) && mix.stressed().contains(PROCESSORS)) { // else no processor would ever be free
+drawn.remove(LONG); }
+if (drawn.contains(DETACHED)) {
             drawn.removeAll(EnumSet.of(CANCELS, SCOPES));
         }
         drawn.remove(drawn.contains(RETRIES) ? COMPUTING : CHECKPOINTS);
