@@ -1,5 +1,8 @@
 package dev.hypha.simulation.standins;
 
+import dev.hypha.testkit.internal.mix.Invariant;
+import dev.hypha.spi.internal.NodeThread;
+import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.engine.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,8 +95,7 @@ public final class Clocks {
 
     /// Waits for a condition whose change unparks this thread.
     static boolean parkUntil(BooleanSupplier condition, long nanos) throws InterruptedException {
-        if (Threads.currentThread() instanceof NodeThread) {
-Scheduler.current().trace().violated(Invariant.NO_WAITING, "a timer or an event loop waited", Trace.frames(new Throwable().getStackTrace())); }
+        Threads.checkMayWait();
 long start = nanoTime();
         while (!Thread.interrupted()) {
             long left = nanos - (nanoTime() - start);

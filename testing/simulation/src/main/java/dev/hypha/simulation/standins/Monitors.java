@@ -1,5 +1,6 @@
 package dev.hypha.simulation.standins;
 
+import java.util.concurrent.locks.Condition;
 import dev.hypha.simulation.engine.Scheduler;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -75,7 +76,15 @@ public final class Monitors {
         }
     }
 
-    // ConcurrentHashMap calls the following functions within a real monitor.
+    @Replaces(Condition.class)
+@SuppressWarnings("WaitNotInLoop") // the caller has the loop
+public static void await(Condition condition) throws InterruptedException { Threads.checkMayWait(); condition.await(); }
+
+@Replaces(Condition.class)
+@SuppressWarnings("WaitNotInLoop") // the caller has the loop
+public static void awaitUninterruptibly(Condition condition) { Threads.checkMayWait(); condition.awaitUninterruptibly(); }
+
+// ConcurrentHashMap calls the following functions within a real monitor.
 
     @Replaces(Map.class)
     public static <K, V> V computeIfAbsent(Map<K, V> map, K key, Function<K, V> function) {

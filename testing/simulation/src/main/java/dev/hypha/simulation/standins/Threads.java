@@ -1,5 +1,8 @@
 package dev.hypha.simulation.standins;
 
+import dev.hypha.testkit.internal.mix.Invariant;
+import dev.hypha.spi.internal.NodeThread;
+import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.engine.Scheduler;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -23,7 +26,11 @@ public final class Threads {
         return thread.isVirtual() ? thread : ofSeed().standIns.getOrDefault(thread, thread);
     }
 
-    @Replaces(Thread.class)
+    /// Fails the seed if all calls of a node depend on the thread that is about to wait.
+static void checkMayWait() { if (currentThread() instanceof NodeThread) {
+Scheduler.current().trace().violated(Invariant.NO_WAITING, "a timer or an event loop waited", Trace.frames(new Throwable().getStackTrace())); } }
+
+@Replaces(Thread.class)
     public static void start(Thread thread) {
         if (!thread.isVirtual()) {
             Runnable code = thread;

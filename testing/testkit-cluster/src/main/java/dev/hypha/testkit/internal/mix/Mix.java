@@ -1,5 +1,6 @@
 package dev.hypha.testkit.internal.mix;
 
+import java.util.List;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
