@@ -58,8 +58,10 @@ public final class Stalls {
             point.stallsLeft = random.nextInt(slowClass ? 6 : oneSlowPointIn) == 0 ? STALLS_PER_POINT : 0;
             points.put(place, point);
         }
-        if (!enabled) { return; }
-if (point.stallsLeft > 0 && random.nextBoolean()) {
+        if (!enabled) {
+            return;
+        }
+        if (point.stallsLeft > 0 && random.nextBoolean()) {
             point.stallsLeft--;
             stall();
         } else if (random.nextInt(oneSwitchIn) == 0) {

@@ -79,10 +79,11 @@ public final class Trace {
     /// Names the innermost frames that are neither the JDK's nor the engine's.
     public static String frames(StackTraceElement[] stack) {
         return Arrays.stream(stack)
-                .filter(each ->
-                        each.getModuleName() == null && !each.getClassName().matches(".*simulation.(engine|standins).*"))
+                .filter(each -> each.getModuleName() == null
+                        && !each.getClassName().matches(".*simulation.(engine|standins).*"))
                 .limit(FRAMES_MAX)
-                .map(each -> each.getClassName().replaceAll(".*\\.", "") + "." + each.getMethodName() + (each.getLineNumber() < 0 ? "" : ":" + each.getLineNumber()))
+                .map(each -> each.getClassName().replaceAll(".*\\.", "") + "." + each.getMethodName()
+                        + (each.getLineNumber() < 0 ? "" : ":" + each.getLineNumber()))
                 .collect(Collectors.joining(" < "));
     }
 }

@@ -7,6 +7,7 @@ import dev.hypha.simulation.standins.Chance;
 import dev.hypha.simulation.standins.Clocks;
 import dev.hypha.simulation.standins.Log;
 import dev.hypha.simulation.standins.Machine;
+import dev.hypha.simulation.standins.Maps;
 import dev.hypha.simulation.standins.Monitors;
 import dev.hypha.simulation.standins.PoolExecutor;
 import dev.hypha.simulation.standins.Replaces;
@@ -32,8 +33,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 /// The methods and classes that have stand-ins.
 final class Redirects {
-    private static final List<Class<?>> STAND_INS =
-            List.of(Buffers.class, Chance.class, Clocks.class, Log.class, Machine.class, Monitors.class, Threads.class);
+    private static final List<Class<?>> STAND_INS = List.of(
+            Buffers.class,
+            Chance.class,
+            Clocks.class,
+            Log.class,
+            Machine.class,
+            Maps.class,
+            Monitors.class,
+            Threads.class);
 
     /// The order of a hash table would depend on the addresses of keys such as enums, lambdas and threads.
     private static final Map<ClassDesc, ClassDesc> SUBCLASSES = Map.of(

@@ -1,8 +1,5 @@
 package dev.hypha.simulation.scenario;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.core.FencePolicy;
@@ -10,9 +7,12 @@ import dev.hypha.core.Node;
 import dev.hypha.core.NodeOptions;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
+import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.transport.internal.SimulatedLink;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -38,14 +38,15 @@ final class Faults {
 
     private final Scheduler scheduler = Scheduler.current();
     private final List<Fault> choices = new ArrayList<>(List.of(Fault.values()));
-private final RandomGenerator random;
+    private final RandomGenerator random;
     private final Cluster cluster;
     private final Journal journal;
 
     Faults(Cluster cluster, Journal journal, Mix mix, RandomGenerator random) {
-choices.addAll(List.of(Fault.HALF_OPEN, Fault.DECLARE_DEAD)); // the two sides then disagree, which is hardest
-if (mix.used().contains(Feature.LARGE_RESULTS)) { // only both together fill a connection's queue
-choices.addAll(Collections.nCopies(choices.size(), Fault.HOLD)); }
+        choices.addAll(List.of(Fault.HALF_OPEN, Fault.DECLARE_DEAD)); // the two sides then disagree, which is hardest
+        if (mix.used().contains(Feature.LARGE_RESULTS)) { // only both together fill a connection's queue
+            choices.addAll(Collections.nCopies(choices.size(), Fault.HOLD));
+        }
         this.cluster = cluster;
         this.journal = journal;
         this.random = random;

@@ -1,12 +1,12 @@
 package dev.hypha.simulation.scenario;
 
-import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.standins.Buffers;
 import dev.hypha.testkit.internal.mix.CallEvent;
 import dev.hypha.testkit.internal.mix.Checker;
+import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.testkit.internal.mix.Invariant;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.testkit.internal.mix.MixCaller;
@@ -46,15 +46,17 @@ public final class Scenario implements Callable<Integer> {
         trace.add(cluster.shape::toString);
         MixHost.install(journal);
         cluster.startAll();
-Thread.sleep(25); // so the points of idle nodes are not new after a fault
+        Thread.sleep(25); // so the points of idle nodes are not new after a fault
 
         scheduler.stalls().enable(true);
         List<Thread> callers = List.of(
                 startCaller(cluster.up().getFirst()), startCaller(cluster.up().getLast()));
         Faults faults = new Faults(cluster, journal, mix, random.split());
         // Any fault excuses a wait, so long functions are of most use without one.
-boolean isCalm = random.nextInt(5) < (mix.used().contains(Feature.LONG) ? 3 : 1);
-for (int left = isCalm ? 0 : 1 + random.nextInt(FAULTS_MAX); left > 0; left--) { faults.injectOne(); }
+        boolean isCalm = random.nextInt(5) < (mix.used().contains(Feature.LONG) ? 3 : 1);
+        for (int left = isCalm ? 0 : 1 + random.nextInt(FAULTS_MAX); left > 0; left--) {
+            faults.injectOne();
+        }
         awaitRest(callers);
 
         held().forEach(trace::violated);
@@ -86,7 +88,7 @@ for (int left = isCalm ? 0 : 1 + random.nextInt(FAULTS_MAX); left > 0; left--) {
     private void spawnCalls(NodeProcess process, RandomGenerator own) throws InterruptedException {
         MixCaller caller = new MixCaller(process.node);
         int callsMin = mix.stressed().contains(Feature.LARGE_RESULTS) ? CALLS_PER_CALLER_MAX / 2 : 1; // to fill a queue
-for (int left = callsMin + own.nextInt(CALLS_PER_CALLER_MAX); left > 0; left--) {
+        for (int left = callsMin + own.nextInt(CALLS_PER_CALLER_MAX); left > 0; left--) {
             if (own.nextInt(4) == 0) {
                 journal.awaitChance(Mix.moment(own));
             }

@@ -55,6 +55,7 @@ record Shape(
                 .queuedBytesMax(1 << 20)
                 .chunkBytes(16 << random.nextInt(10, 13))
                 .directWrites(random.nextInt(4) > 0)
+                .handshakeTimeout(Duration.ofSeconds(2))
                 .pingAfter(Duration.ofSeconds(1))
                 .build();
     }

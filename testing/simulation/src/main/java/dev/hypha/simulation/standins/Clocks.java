@@ -1,8 +1,5 @@
 package dev.hypha.simulation.standins;
 
-import dev.hypha.testkit.internal.mix.Invariant;
-import dev.hypha.spi.internal.NodeThread;
-import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.engine.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,7 +93,7 @@ public final class Clocks {
     /// Waits for a condition whose change unparks this thread.
     static boolean parkUntil(BooleanSupplier condition, long nanos) throws InterruptedException {
         Threads.checkMayWait();
-long start = nanoTime();
+        long start = nanoTime();
         while (!Thread.interrupted()) {
             long left = nanos - (nanoTime() - start);
             if (condition.getAsBoolean() || left <= 0) {

@@ -1,17 +1,14 @@
 package dev.hypha.simulation.standins;
 
-import java.util.concurrent.locks.Condition;
 import dev.hypha.simulation.engine.Scheduler;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// `synchronized`, `wait` and `notifyAll`. The JVM's own monitors wake threads from a real thread, at any time.
 public final class Monitors {
@@ -77,32 +74,16 @@ public final class Monitors {
     }
 
     @Replaces(Condition.class)
-@SuppressWarnings("WaitNotInLoop") // the caller has the loop
-public static void await(Condition condition) throws InterruptedException { Threads.checkMayWait(); condition.await(); }
-
-@Replaces(Condition.class)
-@SuppressWarnings("WaitNotInLoop") // the caller has the loop
-public static void awaitUninterruptibly(Condition condition) { Threads.checkMayWait(); condition.awaitUninterruptibly(); }
-
-// ConcurrentHashMap calls the following functions within a real monitor.
-
-    @Replaces(Map.class)
-    public static <K, V> V computeIfAbsent(Map<K, V> map, K key, Function<K, V> function) {
-        return Scheduler.current().thread().atomically(() -> map.computeIfAbsent(key, function));
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
+    public static void await(Condition condition) throws InterruptedException {
+        Threads.checkMayWait();
+        condition.await();
     }
 
-    @Replaces(Map.class)
-    public static <K, V> @Nullable V computeIfPresent(Map<K, V> map, K key, BiFunction<K, V, V> function) {
-        return Scheduler.current().thread().<@Nullable V>atomically(() -> map.computeIfPresent(key, function));
-    }
-
-    @Replaces(Map.class)
-    public static <K, V> @Nullable V compute(Map<K, V> map, K key, BiFunction<K, @Nullable V, V> function) {
-        return Scheduler.current().thread().<@Nullable V>atomically(() -> map.compute(key, function));
-    }
-
-    @Replaces(Map.class)
-    public static <K, V> @Nullable V merge(Map<K, V> map, K key, V value, BiFunction<V, V, V> function) {
-        return Scheduler.current().thread().<@Nullable V>atomically(() -> map.merge(key, value, function));
+    @Replaces(Condition.class)
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
+    public static void awaitUninterruptibly(Condition condition) {
+        Threads.checkMayWait();
+        condition.awaitUninterruptibly();
     }
 }

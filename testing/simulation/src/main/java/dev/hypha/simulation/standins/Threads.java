@@ -1,11 +1,14 @@
 package dev.hypha.simulation.standins;
 
-import dev.hypha.testkit.internal.mix.Invariant;
-import dev.hypha.spi.internal.NodeThread;
-import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.engine.Scheduler;
+import dev.hypha.simulation.engine.Trace;
+import dev.hypha.spi.internal.NodeThread;
+import dev.hypha.testkit.internal.mix.Invariant;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +30,18 @@ public final class Threads {
     }
 
     /// Fails the seed if all calls of a node depend on the thread that is about to wait.
-static void checkMayWait() { if (currentThread() instanceof NodeThread) {
-Scheduler.current().trace().violated(Invariant.NO_WAITING, "a timer or an event loop waited", Trace.frames(new Throwable().getStackTrace())); } }
+    static void checkMayWait() {
+        if (currentThread() instanceof NodeThread) {
+            Scheduler.current()
+                    .trace()
+                    .violated(
+                            Invariant.NO_WAITING,
+                            "a timer or an event loop waited",
+                            Trace.frames(new Throwable().getStackTrace()));
+        }
+    }
 
-@Replaces(Thread.class)
+    @Replaces(Thread.class)
     public static void start(Thread thread) {
         if (!thread.isVirtual()) {
             Runnable code = thread;
@@ -90,6 +101,12 @@ Scheduler.current().trace().violated(Invariant.NO_WAITING, "a timer or an event 
     @Replaces(Thread.class)
     public static void onSpinWait() {
         Scheduler.current().pass(20_000);
+    }
+
+    /// The JDK's own has a cleaner, which would keep the whole seed in memory.
+    @Replaces(Executors.class)
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+        return Executors.newFixedThreadPool(1, factory);
     }
 
     @Replaces(LockSupport.class)

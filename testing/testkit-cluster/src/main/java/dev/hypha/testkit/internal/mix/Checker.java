@@ -154,9 +154,10 @@ public final class Checker {
             require(logged || !survived(spawn), call, Invariant.DETACHED, "neither ran nor was logged");
             boolean hasCause = call.plan().has(Feature.DEADLINES)
                     || around.any(BROKEN_CONNECTION, CUT_OFF, NO_WORKER, FULL_NODE, TAINT, FENCE);
-            boolean isDuplicate = around.warnings().stream().anyMatch(line -> line.contains(spawn.task() + " ") && line.contains("HYP-CALL-009"));
-require(!isDuplicate, call, Invariant.DETACHED, "refused as a duplicate, though it never ran");
-require(hasCause, call, Invariant.DETACHED, "dropped without a cause");
+            boolean isDuplicate = around.warnings().stream()
+                    .anyMatch(line -> line.contains(spawn.task() + " ") && line.contains("HYP-CALL-009"));
+            require(!isDuplicate, call, Invariant.DETACHED, "refused as a duplicate, though it never ran");
+            require(hasCause, call, Invariant.DETACHED, "dropped without a cause");
         }
     }
 

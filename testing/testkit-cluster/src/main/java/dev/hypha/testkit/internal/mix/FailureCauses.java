@@ -1,6 +1,5 @@
 package dev.hypha.testkit.internal.mix;
 
-import java.util.regex.Pattern;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.BROKEN_CONNECTION;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CHANGED_WORKERS;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CUT_OFF;
@@ -11,15 +10,14 @@ import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.TAINT;
 
 /// Knows what can cause each failure.
 final class FailureCauses {
-    
 
-private FailureCauses() {}
+    private FailureCauses() {}
 
     static boolean explain(CallEvent failure, Plan plan, Circumstances around) {
         // If no node accepts a later attempt, the outcome is that of an earlier one.
         boolean unplaced = around.any(NO_WORKER, CUT_OFF, TAINT, FENCE, FULL_NODE);
-        boolean mayGiveUp = unplaced || plan.mayBeStopped() || !plan.has(Feature.RETRIES) ;
-return switch (failure.firstWord()) {
+        boolean mayGiveUp = unplaced || plan.mayBeStopped() || !plan.has(Feature.RETRIES);
+        return switch (failure.firstWord()) {
             case "Threw" ->
                 failure.detail().contains("planned")
                         ? mayGiveUp || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION))
@@ -28,12 +26,15 @@ return switch (failure.firstWord()) {
             case "Cancelled" ->
                 plan.mayBeStopped() || around.any(CUT_OFF) || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION));
             // Losses alone do not use up the attempts, as the third one poisons the call.
-case "Lost" -> around.any(BROKEN_CONNECTION, CUT_OFF) && (mayGiveUp || plan.throwsIn(1));
-case "Poisoned" -> around.any(BROKEN_CONNECTION, CUT_OFF);
+            case "Lost" -> around.any(BROKEN_CONNECTION, CUT_OFF) && (mayGiveUp || plan.throwsIn(1));
+            case "Poisoned" -> around.any(BROKEN_CONNECTION, CUT_OFF);
             case "NotStarted", "Unplaceable", "Moved" ->
-                around.any(NO_WORKER, CUT_OFF, TAINT) || (unplaced && around.any(BROKEN_CONNECTION, CHANGED_WORKERS));
+                around.any(NO_WORKER, CUT_OFF, TAINT)
+                        || (plan.parent().isPresent()
+                                && failure.detail().contains("the call that spawned it has ended"))
+                        || (unplaced && around.any(BROKEN_CONNECTION, CHANGED_WORKERS));
             case "Incompatible" -> around.any(FULL_NODE) && failure.detail().contains("HYP-CALL-016");
-case "Rejected" -> around.any(FULL_NODE);
+            case "Rejected" -> around.any(FULL_NODE);
             case "Evicted" -> around.any(TAINT);
             case "Fenced" -> around.any(FENCE) && !plan.has(Feature.RETRIES);
             default -> false;

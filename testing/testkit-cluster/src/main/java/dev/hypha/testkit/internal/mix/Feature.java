@@ -53,6 +53,11 @@ public enum Feature {
     }
 
     /// Few mixes have what takes much time. Most sleep, as calls would otherwise hardly overlap.
-int percentOfMixes() { return switch (this) { case LONG, STUBBORN, LARGE_RESULTS -> 8; case SLEEPING -> 80; default -> 45; };
+    int percentOfMixes() {
+        return switch (this) {
+            case LONG, STUBBORN, LARGE_RESULTS -> 8;
+            case SLEEPING -> 80;
+            default -> 45;
+        };
     }
 }

@@ -1,8 +1,8 @@
 package dev.hypha.testkit.internal.mix;
 
-import java.util.List;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -20,26 +20,29 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
     public static final Duration GRACE = Duration.ofSeconds(1);
 
     /// Features that fill a node or a connection, but only together, and only if few others end calls early.
-private static final List<Set<Feature>> JAMS = List.of(
-EnumSet.of(Feature.LONG, Feature.RESOURCES, Feature.LARGE_ARGUMENTS),
-EnumSet.of(Feature.LONG, Feature.PROCESSORS, Feature.SLEEPING),
-EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING));
+    private static final List<Set<Feature>> JAMS = List.of(
+            EnumSet.of(Feature.LONG, Feature.RESOURCES, Feature.LARGE_ARGUMENTS),
+            EnumSet.of(Feature.LONG, Feature.PROCESSORS, Feature.SLEEPING),
+            EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING));
 
-/// In most calls, these would make a seed take too long.
-private static final Set<Feature> NEVER_STRESSED = EnumSet.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN);
+    /// In most calls, these would make a seed take too long.
+    private static final Set<Feature> NEVER_STRESSED = EnumSet.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN);
 
-/// Draws the features.
-public static Mix of(long seed) {
-RandomGenerator random = new SplittableRandom(seed);
-Set<Feature> jam = random.nextInt(7) == 0 ? JAMS.get(random.nextInt(JAMS.size())) : Set.of();
-Set<Feature> used = EnumSet.noneOf(Feature.class);
-Set<Feature> stressed = EnumSet.noneOf(Feature.class);
-for (Feature each : Feature.values()) {
-if (jam.contains(each) || random.nextInt(jam.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
-used.add(each);
-if ((jam.contains(each) || random.nextInt(4) == 0) && !NEVER_STRESSED.contains(each)) { stressed.add(each); }
-}}
-return new Mix(seed, used, stressed);
+    /// Draws the features.
+    public static Mix of(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        Set<Feature> jam = random.nextInt(7) == 0 ? JAMS.get(random.nextInt(JAMS.size())) : Set.of();
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        Set<Feature> stressed = EnumSet.noneOf(Feature.class);
+        for (Feature each : Feature.values()) {
+            if (jam.contains(each) || random.nextInt(jam.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
+                used.add(each);
+                if ((jam.contains(each) || random.nextInt(4) == 0) && !NEVER_STRESSED.contains(each)) {
+                    stressed.add(each);
+                }
+            }
+        }
+        return new Mix(seed, used, stressed);
     }
 
     /// Draws a time between a microsecond and 64 ms, with each order of magnitude about as likely.

@@ -59,8 +59,9 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
             drawn.removeAll(EnumSet.of(RESOURCES, PROCESSORS));
         }
         if (drawn.contains(PROCESSORS) && mix.stressed().contains(PROCESSORS)) { // else no processor would ever be free
-drawn.remove(LONG); }
-if (drawn.contains(DETACHED)) {
+            drawn.remove(LONG);
+        }
+        if (drawn.contains(DETACHED)) {
             drawn.removeAll(EnumSet.of(CANCELS, SCOPES));
         }
         drawn.remove(drawn.contains(RETRIES) ? COMPUTING : CHECKPOINTS);
