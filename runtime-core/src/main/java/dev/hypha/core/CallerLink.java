@@ -106,7 +106,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
     }
 
     boolean isUsable() {
-        return !draining && !closing && !closed;
+        return !draining && !givenUp && !closing && !closed;
     }
 
     /// Notes that the connection has dropped a frame, which it does before it reports its end.
@@ -246,7 +246,6 @@ final class CallerLink implements ChannelLink, FrameHandler {
     /// thread could take one for queued while the loop lets it start.
     void giveUp(CloseReason reason) {
         givenUp = true;
-        closing = true;
         ManagedConnection.of(connection).giveUp(reason);
     }
 
