@@ -48,6 +48,13 @@ final class Departure {
         return retired;
     }
 
+    /// Throws if the calling thread may spawn no call any more. Running calls still may while the node drains.
+    void checkSpawn() {
+        if (closed || (retired && Execution.currentOrNull() == null)) {
+            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
+        }
+    }
+
     boolean isDraining() {
         return draining;
     }

@@ -48,6 +48,22 @@ final class Dispatcher {
     /// @param scope the time limit of the scope that contains the call, if any
     void start(SpawnedCall<?> call, TimeLimit scope) {
         open.begin();
+        startCounted(call, scope);
+    }
+
+    /// Starts a call of the program, unless a drain has begun that may have looked at the open calls already.
+    void spawn(SpawnedCall<?> call, TimeLimit scope) {
+        open.begin();
+        try {
+            node.departure().checkSpawn();
+        } catch (IllegalStateException e) {
+            call.nodeClosed();
+            throw e;
+        }
+        startCounted(call, scope);
+    }
+
+    private void startCounted(SpawnedCall<?> call, TimeLimit scope) {
         try {
             begin(call, scope);
         } catch (RuntimeException | Error e) {

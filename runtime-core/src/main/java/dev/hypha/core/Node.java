@@ -201,7 +201,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     /// @param scope the time limit of the scope
     <R> Handle<R> spawn(Call<R> call, TimeLimit scope) {
         SpawnedCall<R> spawned = newCall(call, false);
-        parts.dispatcher().start(spawned, scope);
+        parts.dispatcher().spawn(spawned, scope);
         return spawned;
     }
 
@@ -214,22 +214,19 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     public <R> JoinHandle<R> spawnFor(Identity user, Call<R> call) {
         SpawnedCall<R> spawned = newCall(call, false);
         spawned.extras().callers = Callers.of(spawned.callers().identities(), user);
-        parts.dispatcher().start(spawned, TimeLimit.NONE);
+        parts.dispatcher().spawn(spawned, TimeLimit.NONE);
         return spawned;
     }
 
     @Override
     public TaskId detach(Call<?> call) {
         SpawnedCall<?> spawned = newCall(call, true);
-        parts.dispatcher().start(spawned, TimeLimit.NONE);
+        parts.dispatcher().spawn(spawned, TimeLimit.NONE);
         return spawned.id();
     }
 
     private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
-        Departure departure = parts.departure();
-        if (departure.isClosed() || (departure.isRetired() && Execution.currentOrNull() == null)) {
-            throw new IllegalStateException("HYP-RUN-001 the runtime of node " + id() + " is closed");
-        }
+        parts.departure().checkSpawn();
         long number = parts.sequence().incrementAndGet();
         @Nullable Execution parent = Execution.currentOrNull();
         @Nullable Listeners listeners = parts.events().listeners();
