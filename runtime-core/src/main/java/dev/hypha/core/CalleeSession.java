@@ -23,6 +23,7 @@ import dev.hypha.transport.IncomingFrame;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -263,9 +264,18 @@ final class CalleeSession implements FrameHandler {
     /// Reports to the caller that all its calls have an outcome, if this is true. The node must be draining: then no
     /// call can be added to [#executions] and run after this check.
     void settled() {
-        if (executions.isEmpty()) {
+        if (executions.all().stream().allMatch(CalleeSession::isBeingRefused)) {
             connection.send(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0));
         }
+    }
+
+    /// A call that arrives as the drain begins is in the table for a moment. Only an operation still starts then.
+    private static boolean isBeingRefused(RemoteExecution call) {
+        return !call.isStarted()
+                && !call.node.departure().isCutOff()
+                && !Objects.requireNonNull(
+                                call.unit.functions().get(call.function().id()))
+                        .isOperation();
     }
 
     boolean isClosed() {

@@ -22,6 +22,7 @@ final class Departure {
     private volatile boolean draining;
     private volatile boolean cutOff;
     private volatile boolean closed;
+    private volatile boolean settled;
 
     /// @param freeing frees everything that the node holds, and ends its transport with the given action
     Departure(NodeParts node, Consumer<Consumer<Transport>> freeing) {
@@ -57,6 +58,15 @@ final class Departure {
 
     boolean isDraining() {
         return draining;
+    }
+
+    /// Notes that all calls which have run here have their outcomes, for the callers that connect after that.
+    void settled() {
+        settled = true;
+    }
+
+    boolean isSettled() {
+        return settled;
     }
 
     /// From now on calls may end because the node ends. Their stored checkpoints are kept.

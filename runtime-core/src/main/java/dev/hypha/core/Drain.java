@@ -54,6 +54,7 @@ final class Drain {
                     Quiet.await(node.options().cancelGrace().plusMillis(CANCEL_SLACK_MILLIS), () -> others().isEmpty());
         }
         if (cut.isEmpty()) { // otherwise a function may have run without an outcome
+            node.departure().settled();
             executions.settled();
         }
         return report();

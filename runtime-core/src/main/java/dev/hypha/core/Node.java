@@ -154,6 +154,9 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.events().connectionOpened(connection, RuntimeEvent.Opening.ACCEPTED, 0);
         if (parts.departure().isDraining()) {
             session.goAway();
+            if (parts.departure().isSettled()) {
+                session.settled();
+            }
         }
         Hello hello = parts.hello();
         FactsFrame now = parts.facts().claimed();

@@ -30,8 +30,4 @@ final class LoopThread extends FastThreadLocalThread implements NodeThread {
             return made.join();
         };
     }
-
-    static boolean isCurrent() {
-        return Thread.currentThread() instanceof LoopThread;
-    }
 }

@@ -92,7 +92,8 @@ final class Outbox {
                 break;
             }
         }
-        if (last != null && !lastWritten && !writer.hasLarge()) {
+        // A control frame may have come just before the last one, and the peer reads nothing after that.
+        if (last != null && !lastWritten && !writer.hasLarge() && control.isEmpty()) {
             lastWritten = true;
             encode(last, FrameLayout.LANE_DATA);
         }
