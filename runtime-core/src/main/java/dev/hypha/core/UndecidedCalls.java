@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Features;
@@ -54,7 +55,10 @@ final class UndecidedCalls {
     /// @return false if its attempt is to end like that of any call
     synchronized boolean takes(SpawnedCall<?> call, CallerLink link, CloseReason reason) {
         if (node.departure().isClosed()) {
-            call.extras().handedOver = link.knows(Features.ORPHANS) || !call.isQueuedThere();
+            // One that is only sent may never arrive, and the callee drops one that is taken back.
+            CallerState.Phase phase = CallerState.phase(call.state());
+            call.extras().handedOver = phase == CallerState.Phase.STARTED
+                    || (phase == CallerState.Phase.QUEUED && link.knows(Features.ORPHANS));
             return false;
         }
         FunctionDescriptor<?, ?> function = call.call().function();
