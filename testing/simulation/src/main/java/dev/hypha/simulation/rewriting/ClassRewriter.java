@@ -46,8 +46,13 @@ final class ClassRewriter {
     }
 
     boolean hasStaticState() {
+        boolean objectsChange =
+                model.fields().stream().anyMatch(each -> each.flags().has(AccessFlag.VOLATILE));
         return statics.stream()
-                .anyMatch(each -> STATE.matcher(each.fieldType().stringValue()).matches());
+                .anyMatch(each -> STATE.matcher(each.fieldType().stringValue()).matches()
+                        || (objectsChange
+                                && each.fieldTypeSymbol()
+                                        .equals(model.thisClass().asSymbol())));
     }
 
     byte[] rewrite() {

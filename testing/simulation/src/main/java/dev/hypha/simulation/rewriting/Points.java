@@ -8,14 +8,13 @@ import java.util.regex.Pattern;
 final class Points {
     private static final Pattern PACKAGES = Pattern.compile("dev/hypha/(core|transport)/.*");
 
-    /// The simulation's own classes take one step at a time. The pool of buffers lasts from seed to seed, and so does
-    /// what `JvmReadings` has looked up, so their paths depend on earlier seeds.
+    /// The simulation's own classes take one step at a time. The pool of buffers lasts from seed to seed, so its paths
+    /// depend on earlier seeds.
     private static final List<String> EXCEPT = List.of(
             "dev/hypha/transport/internal/SimulatedLink",
             "dev/hypha/transport/internal/SimulatedNetwork",
             "dev/hypha/transport/internal/SimulatedTransport",
-            "dev/hypha/transport/internal/BufferPool",
-            "dev/hypha/core/JvmReadings");
+            "dev/hypha/transport/internal/BufferPool");
 
     /// Concurrent collections are mostly declared by their interfaces. A ring is scanned a thousand places at a time,
     /// which would use up the run.
