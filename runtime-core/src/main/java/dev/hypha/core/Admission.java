@@ -79,8 +79,7 @@ final class Admission {
                 Thread.startVirtualThread(() -> admitOwn(execution));
                 return;
             }
-            awaitRoom();
-            entry = admit(execution);
+            entry = admitWhenThereIsRoom(execution);
         }
         goOn(execution, entry);
     }
@@ -120,7 +119,7 @@ final class Admission {
 
     /// Waits for room in the queue. This slows down a program that spawns calls faster than the node runs them.
     /// An interrupt does not end the wait, but is kept for later code.
-    private void awaitRoom() {
+    private Gate.Entry admitWhenThereIsRoom(LocalExecution execution) {
         @Nullable Execution running = Execution.currentOrNull();
         if (running != null) {
             running.blocked();
@@ -134,12 +133,14 @@ final class Admission {
                 interrupted = true;
             }
         }
+        Gate.Entry entry = admit(execution); // first, as the lent slot may be the only room
         if (running != null) {
             running.unblocked();
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+        return entry;
     }
 
     /// Records that a call waits for a processor instead of running.

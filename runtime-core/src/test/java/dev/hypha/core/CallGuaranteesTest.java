@@ -209,4 +209,13 @@ class CallGuaranteesTest {
 
         assertEquals(Cancellation.Reason.DEADLINE, reason.get());
     }
+
+    @Test
+    void aChildGetsTheSlotOfItsParentOnANodeWithoutAQueue() throws InterruptedException {
+        Node node = node("a", NodeOptions.DEFAULT.withConcurrency(1).withQueueLength(0));
+
+        assertEquals(
+                List.of(),
+                node.spawn(TestFunctionsCalls.callersVia(List.of("a"))).join());
+    }
 }
