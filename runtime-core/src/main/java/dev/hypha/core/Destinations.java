@@ -217,6 +217,9 @@ final class Destinations {
         @Nullable Destination from = current.find(waitsAt);
         // A node that fails calls always has room.
         Set<Object> excluded = union(Set.of(waitsAt), node.health().skipped(call), spawned.known().failedAt);
+        if (!spawned.known().needsSuccessor) { // else the last of them was only away, and may be back
+            excluded.addAll(spawned.known().tried);
+        }
         @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
         return other != null
                         && !other.isFull(resources)

@@ -141,7 +141,13 @@ final class Moves {
             return false;
         }
         Rooms rooms = other.link == null ? here : other.link.callee().rooms();
-        return rooms.of(call.call().placement().rules().resources()).take();
+        if (!rooms.of(call.call().placement().rules().resources()).take()) {
+            return false;
+        }
+        if (call.known().tried.contains(other.info().id())) { // else it would be placed where it waits, again and again
+            call.extras().movesTo = other.info().id();
+        }
+        return true;
     }
 
     private static long nowMillis() {
