@@ -1,5 +1,6 @@
 package dev.hypha.simulation.engine;
 
+import java.util.concurrent.TimeUnit;
 import dev.hypha.testkit.internal.mix.Invariant;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
@@ -29,7 +30,9 @@ public final class Scheduler {
     private static final long START_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long END_NANOS = Duration.ofMinutes(10).toNanos();
     private static final long STEP_NANOS = 2_000;
-    private static final int STEPS_MAX = 3_000_000;
+
+    /// So many steps within a second of simulated time are several times what the busiest seeds need.
+    private static final int STEPS_PER_SECOND_MAX = 25_000;
 
     private static @Nullable Scheduler current;
 
@@ -71,13 +74,15 @@ public final class Scheduler {
     /// Runs a scenario until its first thread ends. Other threads are then left to the garbage collector.
     public void run(Runnable scenario) {
         current = this;
+        int[] stepsBySecond = new int[(int) TimeUnit.NANOSECONDS.toSeconds(END_NANOS) + 1];
         Thread first = virtualThreads().start(scenario);
-        for (int steps = 0; first.isAlive(); steps++) {
-            if ((ready.isEmpty() && alarms.isEmpty()) || now > END_NANOS || steps > STEPS_MAX) {
-                trace.violated(
-                        Invariant.NO_WAITING,
-                        "the scenario does not end",
-                        "after " + steps + " steps in " + Trace.frames(first.getStackTrace()));
+        while (first.isAlive()) {
+            if ((ready.isEmpty() && alarms.isEmpty()) || now > END_NANOS) {
+                trace.violated(Invariant.NO_WAITING, "the scenario does not end", Trace.frames(first.getStackTrace()));
+                return;
+            }
+            if (++stepsBySecond[(int) TimeUnit.NANOSECONDS.toSeconds(now)] > STEPS_PER_SECOND_MAX) {
+                trace.violated(Invariant.NO_WAITING, "the nodes spin", "the end of the trace shows what they repeat");
                 return;
             }
             now = ready.isEmpty() ? Math.max(now, alarms.first().at) : now + STEP_NANOS;

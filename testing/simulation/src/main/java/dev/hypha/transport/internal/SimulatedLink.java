@@ -158,7 +158,8 @@ public final class SimulatedLink implements Link {
     @Override
     public void write(ByteBuf bytes) {
         byte[] copy = new byte[bytes.readableBytes()];
-        bytes.readBytes(copy).release();
+        bytes.nioBuffer().get(copy);
+        bytes.release();
         if (copy.length > 0) {
             send(copy);
         }

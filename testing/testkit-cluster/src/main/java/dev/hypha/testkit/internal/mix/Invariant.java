@@ -20,7 +20,8 @@ public enum Invariant {
     DETACHED,
     /// After `JoinScope.close`, none of its functions runs unless it is abandoned, and no progress is told.
     SCOPES,
-    /// No call waits for a second while a node that may run it has room. Timers and event loops never wait.
+    /// No call waits for a second while a node that may run it has room. Timers and event loops never wait,
+    /// and no node spins.
     NO_WAITING,
     /// A cancellation, a deadline and the end of the parent stop a call soon, and the function learns the reason.
     STOPPING,
