@@ -1,6 +1,5 @@
 package dev.hypha.simulation.engine;
 
-import java.util.concurrent.TimeUnit;
 import dev.hypha.testkit.internal.mix.Invariant;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

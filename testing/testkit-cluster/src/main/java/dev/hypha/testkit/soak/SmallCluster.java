@@ -9,6 +9,7 @@ import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.mix.Circumstances.Trouble;
 import dev.hypha.testkit.internal.mix.Mix;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,9 +24,11 @@ import java.util.random.RandomGenerator;
 /// The nodes of the first part are so impatient that a busy machine can break their connections, which excuses most
 /// failures. These have the usual times and a sound network: unless one is killed, no call may be lost.
 final class SmallCluster implements AutoCloseable {
-    /// So long that no call fails because the machine is slow.
-    static final NodeOptions PATIENT =
-            NodeOptions.DEFAULT.withPlacementTimeout(Ledger.PATIENCE).withDrainTimeout(Ledger.PATIENCE);
+    /// So long that no call fails or is abandoned because the machine is slow.
+    static final NodeOptions PATIENT = NodeOptions.DEFAULT
+            .withCancelGrace(Duration.ofSeconds(30))
+            .withPlacementTimeout(Ledger.PATIENCE)
+            .withDrainTimeout(Ledger.PATIENCE);
 
     private static final int LOAD_MILLIS_MAX = 100;
 
@@ -137,9 +140,7 @@ final class SmallCluster implements AutoCloseable {
                 .node("worker-" + (index + 1))
                 .listen(addresses.get(index))
                 .resource(Mix.RESOURCE, 1)
-                .options(PATIENT.withCancelGrace(Mix.GRACE)
-                        .withConcurrency(shape.slots)
-                        .withQueueLength(shape.queue))));
+                .options(PATIENT.withConcurrency(shape.slots).withQueueLength(shape.queue))));
     }
 
     private ClusterRuntime start(ClusterRuntimeBuilder node) {

@@ -29,13 +29,13 @@ class SoakTest {
     /// With the usual seed these rounds have all kinds of faults.
     @Test
     @Tag("large")
-    void fifteenRoundsBalance() {
+    void twentyRoundsBalance() {
         String seed = System.getProperty("hypha.test.seed", "1");
         assertEquals(
                 0,
-                run("--in-process", "--first-round", "14", "--rounds", "15", "--nodes", "5", "--seed", seed),
+                run("--in-process", "--first-round", "14", "--rounds", "20", "--nodes", "5", "--seed", seed),
                 printed::toString);
-        assertTrue(printed.toString().contains("balanced: 15 rounds"), printed::toString);
+        assertTrue(printed.toString().contains("balanced: 20 rounds"), printed::toString);
     }
 
     @Test
