@@ -4,6 +4,8 @@ import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.Rooms;
 import dev.hypha.placement.internal.Chooser;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes calls of this node back when another node has room for them, while they wait for a slot or for resources,
@@ -23,10 +25,15 @@ final class Moves {
     private final NodeId node;
     private final Executions executions;
     private final Destinations destinations;
+
+    /// All links, as calls also wait on one that a renewal has replaced.
+    private final Supplier<Stream<CallerLink>> links;
+
     private final Rooms here = new Rooms(true);
     private final AtomicBoolean looking = new AtomicBoolean();
 
-    Moves(NodeId node, Executions executions, Destinations destinations) {
+    Moves(NodeId node, Executions executions, Destinations destinations, Supplier<Stream<CallerLink>> links) {
+        this.links = links;
         this.node = node;
         this.executions = executions;
         this.destinations = destinations;
@@ -48,13 +55,10 @@ final class Moves {
         boolean queue = executions.gate().queued() > 0;
         boolean full = queue || executions.reservations().queued() > 0;
         boolean room = !queue;
-        for (Destination each : destinations.all()) {
-            @Nullable CallerLink link = each.link;
-            if (link != null) {
-                link.callee().rooms().turn(now);
-                full |= link.callee().rooms().isAnyFull();
-                room |= !link.callee().rooms().isAllFull();
-            }
+        for (CallerLink link : links.get().toList()) {
+            link.callee().rooms().turn(now);
+            full |= link.callee().rooms().isAnyFull();
+            room |= !link.isRetired() && !link.callee().rooms().isAllFull();
         }
         if (full && room) {
             lookSoon();
@@ -75,9 +79,8 @@ final class Moves {
     }
 
     private void look() {
-        for (Destination each : destinations.all()) {
-            @Nullable CallerLink link = each.link;
-            if (link != null && link.callee().rooms().isAnyFull()) {
+        for (CallerLink link : links.get().toList()) {
+            if (link.callee().rooms().isAnyFull()) {
                 Patience patience = new Patience(FAILURES_MAX);
                 boolean unusedAll = link.outgoing()
                         .calls()

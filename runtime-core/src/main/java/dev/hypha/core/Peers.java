@@ -34,7 +34,7 @@ public final class Peers {
     Peers(NodeParts node) {
         this.node = node;
         this.destinations = new Destinations(node, this::current);
-        this.moves = new Moves(node.id(), node.executions(), destinations);
+        this.moves = new Moves(node.id(), node.executions(), destinations, this::links);
         this.witnesses = new Witnesses(destinations);
         this.undecided = new UndecidedCalls(node);
     }
