@@ -1,5 +1,6 @@
 package dev.hypha.simulation.scenario;
 
+import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
@@ -95,6 +96,7 @@ public final class Scenario implements Callable<Integer> {
             var _ = caller.spawn(mix.plan(Integer.toString(++calls)));
         }
         if (process.name.equals(Cluster.CLIENT) && process.isUp() && own.nextInt(4) == 0) {
+            journal.troubles.add(Circumstances.Trouble.CLOSED_CALLER);
             var _ = process.leave(Cluster.PATIENCE);
         }
     }

@@ -1,5 +1,6 @@
 package dev.hypha.simulation.scenario;
 
+import java.util.Set;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.testkit.internal.mix.CallEvent;
@@ -54,7 +55,9 @@ final class TimeChecker {
                 checkCancellation(call);
                 checkInterrupt(call);
             }
-            if (reachable && journal.troubles.isEmpty() && !call.plan().has(Feature.KEYS)) {
+            if (reachable
+                    && Set.of(Trouble.CLOSED_CALLER).containsAll(journal.troubles)
+                    && !call.plan().has(Feature.KEYS)) {
                 checkWait(call);
             }
         }

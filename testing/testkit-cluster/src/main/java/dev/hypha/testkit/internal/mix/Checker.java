@@ -2,6 +2,7 @@ package dev.hypha.testkit.internal.mix;
 
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.BROKEN_CONNECTION;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CHANGED_WORKERS;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CLOSED_CALLER;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CUT_OFF;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FENCE;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FULL_NODE;
@@ -163,8 +164,8 @@ public final class Checker {
 
     /// Compares the runs of a call with its own scope and those of its ancestors.
     private void checkScopes(CallHistory call) {
-        if (around.any(BROKEN_CONNECTION, CUT_OFF)) {
-            return; // a lost call may not have stopped
+        if (around.any(BROKEN_CONNECTION, CUT_OFF, CHANGED_WORKERS)) {
+            return; // a function counts as abandoned when its connection ends, also because its caller has left
         }
         for (Plan above = call.plan();
                 above != null && !above.has(Feature.DETACHED) && !above.has(Feature.STUBBORN);
@@ -190,7 +191,8 @@ public final class Checker {
         for (CallEvent stop : call.all(Kind.STOPPED)) {
             boolean possible = switch (stop.detail()) {
                 case "CANCELLED" ->
-                    plan.has(Feature.CANCELS)
+                    (plan.has(Feature.DEADLINES) && around.any(CLOSED_CALLER, CHANGED_WORKERS))
+                            || plan.has(Feature.CANCELS)
                             || plan.has(Feature.SCOPES)
                             || (!plan.has(Feature.DETACHED) && plan.parent().isPresent())
                             || around.any(BROKEN_CONNECTION, CUT_OFF);

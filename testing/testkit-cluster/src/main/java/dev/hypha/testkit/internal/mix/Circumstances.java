@@ -16,6 +16,8 @@ public record Circumstances(Set<Trouble> troubles, Set<String> killed, List<Stri
         BROKEN_CONNECTION,
         /// A worker joined, left or was suspected.
         CHANGED_WORKERS,
+        /// A caller closed. That does not wait for the functions of calls that have timed out.
+        CLOSED_CALLER,
         /// A node left before its calls had ended.
         CUT_OFF,
         /// For longer than the placement timeout, a caller may have had no worker.
