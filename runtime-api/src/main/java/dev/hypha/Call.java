@@ -118,6 +118,30 @@ public final class Call<R> {
         return with(options.withTimeout(timeout));
     }
 
+    /// The same call, of which each attempt may run for this long, whatever its function declares. Unlike with
+    /// [#within], the time in queues and between attempts does not count.
+    ///
+    /// An attempt that exceeds it is stopped like a cancelled one, and ends as [Failure.TimedOut] with the stack at
+    /// which it was. [RetryRules#evenAfterTimeout] retries it.
+    ///
+    /// @param limit a positive duration
+    /// @return the new call
+    public Call<R> timeLimit(Duration limit) {
+        if (!limit.isPositive()) {
+            throw new IllegalArgumentException("the time limit of a call must be positive, was " + limit);
+        }
+        return new Call<>(function, arguments, options, notes.withTimeLimit(limit));
+    }
+
+    /// How long each attempt may run.
+    ///
+    /// @return the call's own limit, or else that of its function, or empty
+    public Optional<Duration> timeLimit() {
+        return notes.timeLimit().isPresent()
+                ? notes.timeLimit()
+                : function.declaredOptions().timeLimit();
+    }
+
     /// The same call, retried by this policy.
     ///
     /// @param policy how often to try

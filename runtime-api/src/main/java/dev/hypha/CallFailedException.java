@@ -35,6 +35,9 @@ public final class CallFailedException extends RuntimeException {
                 || (failure instanceof Failure.Threw && isRetried(call));
         if (failure instanceof Failure.Threw threw) {
             initCause(new RemoteCause(threw.thrown()));
+        } else if (failure instanceof Failure.TimedOut late && !late.stack().isEmpty()) {
+            addSuppressed(new RemoteCause(new ThrowableData(
+                    "time limit", "the function was here", late.stack(), Optional.empty(), List.of())));
         } else if (failure instanceof Failure.TimedOut late
                 && late.lastFailure().orElse(late) instanceof Failure.Threw threw) {
             addSuppressed(new RemoteCause(threw.thrown())); // not the cause, by which retry rules would judge a parent
@@ -136,7 +139,11 @@ public final class CallFailedException extends RuntimeException {
         if (whyNotAgain.isPresent()) {
             return " (not retried because " + whyNotAgain.get() + ")";
         }
-        boolean mayBeLast = failure instanceof Failure.Lost || failure instanceof Failure.Evicted;
+        boolean mayBeLast = failure instanceof Failure.Lost
+                || failure instanceof Failure.Evicted
+                || (failure instanceof Failure.TimedOut late
+                        && late.exceededTimeLimit()
+                        && call.retries().retriesAfterTimeout());
         return mayBeLast && isRetried(call) ? " (tried up to " + most + " times)" : "";
     }
 }

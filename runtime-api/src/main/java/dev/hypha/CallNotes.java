@@ -1,6 +1,7 @@
 package dev.hypha;
 
 import dev.hypha.spi.UnitNames;
+import java.time.Duration;
 import java.util.Optional;
 
 /// What a [Call] has in addition to its [CallOptions]. They are separate because programs rely on the components of
@@ -10,12 +11,18 @@ import java.util.Optional;
 /// @param retries the retry rules; the options contain only their policy
 /// @param prioritized whether the caller has set a priority, which may be 0
 /// @param unit the unit of code in which the call runs, or empty
-record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized, Optional<String> unit) {
+/// @param timeLimit the limit of each attempt that the caller has set, or empty
+record CallNotes(
+        Optional<String> name,
+        RetryRules retries,
+        boolean prioritized,
+        Optional<String> unit,
+        Optional<Duration> timeLimit) {
     /// The longest name, in characters; longer names are cut.
     static final int NAME_LENGTH_MAX = 256;
 
-    static final CallNotes NONE =
-            new CallNotes(Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false, Optional.empty());
+    static final CallNotes NONE = new CallNotes(
+            Optional.empty(), RetryRules.of(RetryPolicy.NEVER), false, Optional.empty(), Optional.empty());
 
     private static final String CUT = "…";
 
@@ -24,19 +31,23 @@ record CallNotes(Optional<String> name, RetryRules retries, boolean prioritized,
         if (line.isEmpty()) {
             throw new IllegalArgumentException("the name of a call must not be blank, was \"" + changed + "\"");
         }
-        return new CallNotes(Optional.of(line), retries, prioritized, unit);
+        return new CallNotes(Optional.of(line), retries, prioritized, unit, timeLimit);
     }
 
     CallNotes withRetries(RetryRules changed) {
-        return new CallNotes(name, changed, prioritized, unit);
+        return new CallNotes(name, changed, prioritized, unit, timeLimit);
     }
 
     CallNotes withPriority() {
-        return new CallNotes(name, retries, true, unit);
+        return new CallNotes(name, retries, true, unit, timeLimit);
     }
 
     CallNotes withUnit(String changed) {
-        return new CallNotes(name, retries, prioritized, Optional.of(UnitNames.checked(changed)));
+        return new CallNotes(name, retries, prioritized, Optional.of(UnitNames.checked(changed)), timeLimit);
+    }
+
+    CallNotes withTimeLimit(Duration changed) {
+        return new CallNotes(name, retries, prioritized, unit, Optional.of(changed));
     }
 
     /// Makes the name a single line, because logs and tables show it in one line.

@@ -45,7 +45,7 @@ public sealed interface Failure {
         }
     }
 
-    /// The deadline passed.
+    /// The deadline passed, or an attempt exceeded its time limit.
     ///
     /// @param phase what the call was doing at that time
     /// @param timeout the timeout of the call
@@ -67,15 +67,41 @@ public sealed interface Failure {
         /// @return a failure of the phase `RUNNING`
         public static TimedOut after(Failure lastFailure, Duration timeout) {
             TimedOut timedOut = new TimedOut(Phase.RUNNING, timeout);
-            EarlierFailures.put(timedOut, lastFailure);
+            TimeoutDetails.EARLIER_FAILURES.put(timedOut, lastFailure);
             return timedOut;
+        }
+
+        /// The failure of an attempt that has exceeded its [time limit][Call#timeLimit(Duration)].
+        ///
+        /// @param limit the time that the attempt had
+        /// @param stack where its function was then, the innermost frame first
+        /// @return a failure of the phase `RUNNING`
+        public static TimedOut atTimeLimit(Duration limit, List<StackTraceElement> stack) {
+            TimedOut timedOut = new TimedOut(Phase.RUNNING, limit);
+            TimeoutDetails.STACKS.put(
+                    timedOut, stack.stream().limit(ThrowableData.FRAMES_MAX).toList());
+            return timedOut;
+        }
+
+        /// Whether an attempt has exceeded its time limit. `equals` ignores this.
+        ///
+        /// @return false if the deadline of the whole call has passed
+        public boolean exceededTimeLimit() {
+            return TimeoutDetails.STACKS.of(this).isPresent();
+        }
+
+        /// Where the function was when it exceeded its time limit. `equals` ignores this.
+        ///
+        /// @return the frames, the innermost first; none after a deadline
+        public List<StackTraceElement> stack() {
+            return TimeoutDetails.STACKS.of(this).orElse(List.of());
         }
 
         /// Why the call was being retried. Only the node that has spawned it knows this, and `equals` ignores it.
         ///
         /// @return the failure of the last attempt that ended before the deadline, if one may have run
         public Optional<Failure> lastFailure() {
-            return EarlierFailures.of(this);
+            return TimeoutDetails.EARLIER_FAILURES.of(this);
         }
 
         @Override
@@ -85,6 +111,15 @@ public sealed interface Failure {
 
         @Override
         public String message() {
+            if (exceededTimeLimit()) {
+                return "the attempt exceeded its time limit of " + timeout
+                        + stack().stream()
+                                .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+                                .findFirst()
+                                .map(frame -> " at " + frame)
+                                .orElse("")
+                        + "; raise timeLimit if it needs longer";
+            }
             return switch (phase) {
                 case PLACING -> "not placed on a node within " + timeout + "; the call did not run";
                 case QUEUED -> "still queued on its node after " + timeout + "; the call did not run";

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 /// How often a call is attempted.
 ///
 /// A call that did not start is sent to another node, which does not count as an attempt. A call that was `Lost`, was
-/// `Evicted` or `Threw` is tried again only if its function is idempotent. A call that timed out, was denied or was
-/// cancelled is never tried again. `docs/semantics.md` has the whole table.
+/// `Evicted` or `Threw` is tried again only if its function is idempotent. A call that missed its deadline, was
+/// denied or was cancelled is never tried again. `docs/semantics.md` has the whole table.
 ///
 /// Failures that another attempt cannot repair can be excluded:
 ///
@@ -110,7 +110,7 @@ public record RetryPolicy(int attempts, Duration pause, Duration pauseMax) {
         return RetryRules.of(this).evenIfChildrenGaveUp();
     }
 
-    /// This policy, also applied when a run of a durable call times out: see [RetryRules#evenAfterTimeout].
+    /// This policy, also applied when an attempt exceeds its time limit: see [RetryRules#evenAfterTimeout].
     ///
     /// @return the rules for [Call#retrying(RetryRules)]
     public RetryRules evenAfterTimeout() {

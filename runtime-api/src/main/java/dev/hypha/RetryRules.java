@@ -113,8 +113,8 @@ public final class RetryRules {
         return new RetryRules(policy, excepted, conditions, true, evenAfterTimeout);
     }
 
-    /// The same rules, but a durable call of an idempotent function is also retried if a run exceeds [Call#within]. A
-    /// spawned call is not, because its deadline covers all attempts.
+    /// The same rules, but a call of an idempotent function is also retried if an attempt exceeds its time limit.
+    /// So is a durable call whose run exceeds [Call#within]; for a spawned call, that deadline covers all attempts.
     ///
     /// @return the new rules
     public RetryRules evenAfterTimeout() {

@@ -75,9 +75,9 @@ public interface TaskContext {
     /// @return its name
     NodeId node();
 
-    /// The time until the call's deadline.
+    /// The time until the call's deadline, or until the time limit of this attempt if that comes first.
     ///
-    /// @return zero or more, or empty if the call has no deadline
+    /// @return zero or more, or empty if the call has neither
     Optional<Duration> remaining();
 
     /// Shows whether the call has been asked to stop.

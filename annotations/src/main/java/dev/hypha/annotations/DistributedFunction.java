@@ -74,4 +74,8 @@ public @interface DistributedFunction {
     /// How many calls of the function may run on one node at once, at least 1; without this, any number. A call
     /// that waits for its children counts.
     int maxPerNode() default 0;
+
+    /// How long each attempt may run, such as `"30s"` or `"1h30m"`; the time in queues does not count. It is not part
+    /// of the function's id, and `Call.timeLimit` overrides it.
+    String timeLimit() default "";
 }

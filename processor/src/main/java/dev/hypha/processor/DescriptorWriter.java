@@ -11,9 +11,11 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.FunctionOptions;
 import dev.hypha.spi.FunctionTraits;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,17 +91,25 @@ final class DescriptorWriter {
                 .addCode("/* argumentsImmutable= */ $L,\n", traits.argumentsImmutable())
                 .addCode("/* resultPlain= */ $L,\n", traits.resultPlain())
                 .addCode("/* resultImmutable= */ $L)$<$<", traits.resultImmutable())
-                .addCode("$L);\n$<$<", needs())
+                .addCode("$L);\n$<$<", needsAndOptions())
                 .build();
     }
 
-    /// The last argument of the constructor. Without needs there is none, so that the code runs on earlier
-    /// releases.
-    private CodeBlock needs() {
+    /// The last arguments of the constructor. Those that are not declared are left out, so that the code runs on
+    /// earlier releases. With them it fails to load there, so they are never ignored.
+    private CodeBlock needsAndOptions() {
         CodeBlock amounts = function.needs().entrySet().stream()
                 .map(each -> CodeBlock.of("$S, $LL", each.getKey(), each.getValue()))
                 .collect(CodeBlock.joining(", "));
-        return amounts.isEmpty() ? amounts : CodeBlock.of(",\n/* needs= */ $T.of($L)", Map.class, amounts);
+        CodeBlock needs = CodeBlock.of(",\n/* needs= */ $T.of($L)", Map.class, amounts);
+        CodeBlock.Builder options = CodeBlock.builder();
+        function.options()
+                .timeLimit()
+                .ifPresent(limit -> options.add(".withTimeLimit($T.parse($S))", Duration.class, limit));
+        if (options.isEmpty()) {
+            return amounts.isEmpty() ? amounts : needs;
+        }
+        return CodeBlock.of("$L,\n$T.DEFAULT$L", needs, FunctionOptions.class, options.build());
     }
 
     private MethodSpec invoke() {

@@ -1,5 +1,6 @@
 package dev.hypha.processor;
 
+import dev.hypha.spi.FunctionOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class FunctionChecker {
         boolean callable = checkShape(method, problems);
         Declaration declaration = checkDeclaration(method, problems);
         Map<String, Long> needs = NeedsReader.read(method, declaration.name(), problems);
+        FunctionOptions options = OptionsReader.read(method, problems);
         if (!callable) {
             return Optional.empty();
         }
@@ -48,7 +50,8 @@ final class FunctionChecker {
                         declaration,
                         signature,
                         signature.traits(declaration, new Plainness(elements, types), new Immutability(types)),
-                        needs));
+                        needs,
+                        options));
     }
 
     private boolean checkShape(ExecutableElement method, CompileErrors problems) {

@@ -1,6 +1,7 @@
 package dev.hypha.processor;
 
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.FunctionOptions;
 import dev.hypha.spi.FunctionTraits;
 import java.util.Map;
 import java.util.Objects;
@@ -16,12 +17,14 @@ import javax.lang.model.element.TypeElement;
 /// @param signature the types of parameters and result
 /// @param traits the properties that the runtime uses
 /// @param needs the amounts of the resources that stand for its declared needs
+/// @param options how its calls run
 record FunctionModel(
         ExecutableElement method,
         Declaration declaration,
         Signature signature,
         FunctionTraits traits,
-        Map<String, Long> needs) {
+        Map<String, Long> needs,
+        FunctionOptions options) {
     /// The class that declares it.
     TypeElement owner() {
         return ownerOf(method);

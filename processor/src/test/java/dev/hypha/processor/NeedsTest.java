@@ -10,8 +10,10 @@ import dev.hypha.Call;
 import dev.hypha.CallOptions;
 import dev.hypha.Placement;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -80,5 +82,18 @@ final class NeedsTest {
         assertThat(compilation).hadErrorContaining("processors of function f must be at least 1, was -1");
         assertThat(compilation).hadErrorContaining("memory of function f must be a positive size with a unit");
         assertThat(compilation).hadErrorContaining("maxPerNode of function f must be at least 1, was 0");
+    }
+
+    @Test
+    void aTimeLimitReachesTheCallAndLeavesTheIdAlone() throws ReflectiveOperationException {
+        Call<?> limited = call("timeLimit = \"1m30s\"");
+        assertEquals(Optional.of(Duration.ofSeconds(90)), limited.timeLimit());
+        assertEquals(plain.function().id(), limited.function().id());
+        assertThrows(IllegalArgumentException.class, () -> plain.timeLimit(Duration.ZERO));
+        for (String bad : List.of("0s", "30")) {
+            assertThat(Sources.compile(
+                            Sources.functions("@DistributedFunction(timeLimit = \"" + bad + "\") static void f() {}")))
+                    .hadErrorContaining("such as 30s, was '" + bad + "'");
+        }
     }
 }

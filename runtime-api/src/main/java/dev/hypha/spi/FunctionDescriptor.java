@@ -18,6 +18,7 @@ public abstract class FunctionDescriptor<A, R> {
     private final String signature;
     private final FunctionTraits traits;
     private final CallOptions callOptions;
+    private final FunctionOptions options;
 
     /// For generated code.
     ///
@@ -39,6 +40,25 @@ public abstract class FunctionDescriptor<A, R> {
     /// @param needs the amounts of the resources that stand for its needs
     protected FunctionDescriptor(
             long id, String name, String signature, FunctionTraits traits, Map<String, Long> needs) {
+        this(id, name, signature, traits, needs, FunctionOptions.DEFAULT);
+    }
+
+    /// For the generated code of a function that declares how its calls run.
+    ///
+    /// @param id the stable id
+    /// @param name the name that identifies it on all nodes
+    /// @param signature parameter types and result
+    /// @param traits what the function declares, and what the processor found out
+    /// @param needs the amounts of the resources that stand for its needs
+    /// @param options how its calls run
+    protected FunctionDescriptor(
+            long id,
+            String name,
+            String signature,
+            FunctionTraits traits,
+            Map<String, Long> needs,
+            FunctionOptions options) {
+        this.options = options;
         this.id = id;
         this.name = name;
         this.signature = signature;
@@ -147,6 +167,13 @@ public abstract class FunctionDescriptor<A, R> {
     /// @return [CallOptions#DEFAULT] itself if it declares no needs
     public final CallOptions callOptions() {
         return callOptions;
+    }
+
+    /// How the function declares that its calls run.
+    ///
+    /// @return the options
+    public final FunctionOptions declaredOptions() {
+        return options;
     }
 
     /// Name and signature.

@@ -129,6 +129,9 @@ abstract class Execution
     /// The timeout of the call, for messages.
     abstract Duration timeout();
 
+    /// How long the function may run.
+    abstract Optional<Duration> timeLimit();
+
     /// Returns the arguments, and decodes them on this thread if necessary.
     abstract Object takeArguments();
 
@@ -396,10 +399,7 @@ abstract class Execution
 
     @Override
     public final Optional<Duration> remaining() {
-        long deadlineNanos = deadlineNanos();
-        return deadlineNanos == 0
-                ? Optional.empty()
-                : Optional.of(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+        return AttemptLimit.remaining(this);
     }
 
     @Override

@@ -111,7 +111,8 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                         switch (failure) {
                             // the callee knows only the time that was left when the
                             // call arrived
-                            case Failure.TimedOut there -> new Failure.TimedOut(there.phase(), call.timeout());
+                            case Failure.TimedOut there
+                            when !there.exceededTimeLimit() -> new Failure.TimedOut(there.phase(), call.timeout());
                             case Failure.Moved _ when call.isCancelRequested() -> new Failure.Cancelled(true, false);
                             default -> failure;
                         });

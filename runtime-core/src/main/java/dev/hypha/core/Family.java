@@ -38,6 +38,9 @@ final class Family {
     /// The thread to which the call has handed its work, if it has.
     volatile @Nullable Supplier<Optional<Thread>> worker;
 
+    /// Set when the function of a call with a time limit begins.
+    volatile @Nullable AttemptLimit limit;
+
     /// The callers of the children. They are kept here, so that a child need not ask all of its ancestors.
     Callers callers(Execution owner) {
         @Nullable Callers known = callers;

@@ -46,6 +46,9 @@ final class Invocation {
     /// @return the name of the outcome in recordings
     static String runFunction(Execution call) {
         @Nullable Object returned = invokeObserved(call);
+        if (Stops.discardsResult(call)) {
+            return Endings.end(call, null, Stops.failure(call, false));
+        }
         if (!(returned instanceof Thrown(Throwable thrown))) {
             return Endings.end(call, returned, null);
         }
@@ -127,6 +130,7 @@ final class Invocation {
         FunctionDescriptor<?, ?> function = call.function();
         @Nullable Object bound = call.unit.functions().receiverOf(function);
         @Nullable FunctionInterceptor interceptor = call.unit.functions().interceptor();
+        AttemptLimit.start(call);
         Sampling.entersFunction(call);
         return interceptor == null
                 ? invokeOn(function, bound, arguments)

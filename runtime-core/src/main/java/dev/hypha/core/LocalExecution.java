@@ -156,6 +156,12 @@ final class LocalExecution extends Execution {
     }
 
     @Override
+    Optional<Duration> timeLimit() {
+        Optional<Duration> ofCaller = spawned.call().timeLimit();
+        return ofCaller.isPresent() ? ofCaller : function().declaredOptions().timeLimit();
+    }
+
+    @Override
     void forget() {
         node.executions().ended(this);
     }

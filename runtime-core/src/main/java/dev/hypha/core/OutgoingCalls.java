@@ -127,6 +127,10 @@ final class OutgoingCalls {
                     new Failure.NotStarted("node " + link.peerId() + " was given up before the call was sent"), link);
             return;
         }
+        if (spawned.call().timeLimit().isPresent() && !link.knows(Features.TIME_LIMITS)) {
+            refuseTimeLimit(spawned);
+            return;
+        }
         @Nullable EncodedArguments arguments = spawned.encoded; // first, as the end of the call removes them
         if ((heldBack.isHolding() && heldBack.takes(kindOf(spawned), spawned))
                 || !spawned.writtenAs(lastCallId + 1, link)) {
@@ -155,6 +159,16 @@ final class OutgoingCalls {
         } else {
             SpawnArguments.write(spawned, out, SpawnArguments.agreed(spawned, link));
         }
+    }
+
+    private void refuseTimeLimit(SpawnedCall<?> call) {
+        if (!call.known().failedAt.contains(link.peerId())) {
+            call.extras().failedAt(link.peerId()); // else it would move back here whenever this node has room
+        }
+        call.attemptFailed(
+                new Failure.NotStarted("node " + link.peerId()
+                        + " runs an older release, which cannot enforce a timeLimit; upgrade it, or use within"),
+                link);
     }
 
     void dropped(SpawnedCall<?> call, CloseReason reason) {

@@ -76,6 +76,10 @@ final class OutgoingOutcome implements OutgoingFrame {
             out.whenSent(call.share::release);
         }
         @Nullable Failure why = failure;
+        if (why instanceof Failure.TimedOut(var phase, var timeout)
+                && !call.session().knows(Features.TIME_LIMITS)) {
+            why = new Failure.TimedOut(phase, timeout); // without the stack, which an older caller cannot read
+        }
         if (why != null) {
             OutcomeFrame.writeFailure(call.callId(), why, call.session().knows(Features.KINDS), out);
             if (why instanceof Failure.Threw threw

@@ -339,6 +339,13 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     }
 
     @Override
+    Optional<Duration> timeLimit() {
+        return options.timeLimitNanos() == 0
+                ? function.declaredOptions().timeLimit()
+                : Optional.of(Duration.ofNanos(options.timeLimitNanos()));
+    }
+
+    @Override
     public TaskId id() {
         return new TaskId(session.connection().peer().hello().incarnation(), sequence);
     }

@@ -97,10 +97,18 @@ final class Stops {
                 .afterMillis(call.node.options().cancelGraceMillis(), () -> Endings.abandon(call, failure(call, true)));
     }
 
+    /// Whether a call fails even if its function returns a value, because that may be only a part of its result.
+    static boolean discardsResult(Execution call) {
+        return AttemptLimit.failureOf(call) != null;
+    }
+
     /// The failure of a call that was stopped.
     ///
     /// @param abandoned whether its function still runs
     static Failure failure(Execution call, boolean abandoned) {
+        if (AttemptLimit.failureOf(call) instanceof Failure exceeded) {
+            return exceeded;
+        }
         boolean started = call.isStarted();
         return switch (Objects.requireNonNullElse(call.state().reason(), Reason.CANCELLED)) {
             case CANCELLED -> new Failure.Cancelled(started, abandoned);

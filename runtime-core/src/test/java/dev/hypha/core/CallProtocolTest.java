@@ -159,7 +159,7 @@ class CallProtocolTest extends ChannelProtocolFixture {
         peer.send(FrameType.SPAWN, DEMANDS, 1, out -> {
             out.writeLong(TestFunctionsCalls.SLEEP.id());
             out.writeLong(1);
-            out.writeByte((byte) 64);
+            out.writeByte((byte) 128);
         });
         peer.assertClosedFor("unknown flags");
     }

@@ -90,14 +90,34 @@ enum GoldenCallFrame {
             new Spawned(
                     idOfAdd(),
                     26,
-                    new SpawnOptions(0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null))),
+                    new SpawnOptions(
+                            0, 1, 0, "", false, Demands.NONE, one(), null, null, logEntries(), null, null, 0))),
     SPAWN_IN_UNIT(
             spawn(TestFunctionsCalls.add(2, 3).in("shop:2"), 1, false, 0),
             new Spawned(
                     idOfAdd(),
                     26,
                     new SpawnOptions(
-                            0, 1, 0, "", false, Demands.NONE, one(), null, null, LogEntries.NONE, null, "shop:2"))),
+                            0, 1, 0, "", false, Demands.NONE, one(), null, null, LogEntries.NONE, null, "shop:2", 0))),
+    SPAWN_WITH_TIME_LIMIT(
+            spawn(TestFunctionsCalls.add(2, 3).timeLimit(Duration.ofSeconds(2)), 1, false, 0),
+            new Spawned(
+                    idOfAdd(),
+                    26,
+                    new SpawnOptions(
+                            0,
+                            1,
+                            0,
+                            "",
+                            false,
+                            Demands.NONE,
+                            one(),
+                            null,
+                            null,
+                            LogEntries.NONE,
+                            null,
+                            null,
+                            2_000_000_000))),
     UNIT_OFFERED(new UnitFrame.Offered(new UnitOffer("shop:2", 3, "no room", Set.of(7L, 1L)))),
     UNIT_WITHDRAWN(new UnitFrame.Withdrawn("shop:1")),
     UNIT_COMPLETE(new UnitFrame.Complete()),
@@ -137,6 +157,8 @@ enum GoldenCallFrame {
             5),
     OUTCOME_THREW(new Failure.Threw(thrown(), new NodeId("node-1"))),
     OUTCOME_TIMED_OUT(new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, Duration.ofSeconds(2))),
+    OUTCOME_TIME_LIMIT(Failure.TimedOut.atTimeLimit(
+            Duration.ofSeconds(2), List.of(new StackTraceElement("shop.Pdf", "parse", "Pdf.java", 7)))),
     OUTCOME_NOT_STARTED(new Failure.NotStarted("node node-1 is draining")),
     OUTCOME_LOST(new Failure.Lost(new NodeId("node-2"))),
     OUTCOME_UNPLACEABLE(new Failure.Unplaceable(List.of())),
@@ -186,6 +208,7 @@ enum GoldenCallFrame {
                     SPAWN_WITH_NAME,
                     SPAWN_WITH_LOG_CONTEXT,
                     SPAWN_IN_UNIT,
+                    SPAWN_WITH_TIME_LIMIT,
                     SPAWN_WITH_ALL_THERE_IS,
                     SPAWN_WITH_DEMANDS_AND_CHECKPOINT -> {
                 Spawned read = new Spawned(
@@ -237,7 +260,8 @@ enum GoldenCallFrame {
                         null,
                         LogEntries.NONE,
                         checkpoint,
-                        null));
+                        null,
+                        0));
     }
 
     /// The same frame with a trace context.
@@ -262,7 +286,8 @@ enum GoldenCallFrame {
                         name,
                         options.logEntries(),
                         options.checkpoint(),
-                        null));
+                        null,
+                        0));
     }
 
     private static LogEntries logEntries() {

@@ -104,6 +104,10 @@ class RetriesTableTest {
                 new Row(List.of(givenUp), "a call that the function made was [given up](#nested-retries)", first),
                 new Row(List.of(LOST), "this is the third lost node", attempt(plain, true, 1, 3)),
                 new Row(List.of(MOVED), "the function is `idempotent`", attempt(plain, true, 3, 0)),
+                new Row(
+                        List.of(Failure.TimedOut.atTimeLimit(Duration.ofSeconds(1), List.of())),
+                        "by its `timeLimit`, with `evenAfterTimeout`; `idempotent`, and attempts are left",
+                        attempt(THRICE.evenAfterTimeout(), true, 1, 0)),
                 new Row(FINAL, "all other cases", first));
         assertDocumented(Stream.concat(
                 Stream.of(

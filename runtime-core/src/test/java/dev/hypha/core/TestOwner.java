@@ -128,4 +128,9 @@ final class TestOwner extends Execution {
     Checkpoint kept() {
         return null;
     }
+
+    @Override
+    Optional<Duration> timeLimit() {
+        return Optional.empty();
+    }
 }

@@ -39,7 +39,7 @@ class WaitedForTest {
     private static RemoteExecution execution(CalleeSession session, long bytes) {
         Demands demands = new Demands(Map.of("memory", bytes), false, List.of());
         SpawnOptions options =
-                new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, LogEntries.NONE, null, null);
+                new SpawnOptions(0, 1, 0, "", false, demands, Callers.NONE, null, null, LogEntries.NONE, null, null, 0);
         return new RemoteExecution(
                 session, session.node().classPath(), HeldFunctionsCalls.HOLD, bytes, bytes, options, "", 0);
     }

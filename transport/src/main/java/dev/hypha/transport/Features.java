@@ -51,6 +51,9 @@ public final class Features {
     /// A callee sends NESTED and BACKLOG.
     public static final long NESTED_AND_BACKLOG = 1 << 15;
 
+    /// A SPAWN frame may contain a time limit, and an OUTCOME may say that it was exceeded.
+    public static final long TIME_LIMITS = 1 << 17;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -65,6 +68,7 @@ public final class Features {
             | UNITS
             | PROCESSORS
             | FIELDS
+            | TIME_LIMITS
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE;

@@ -9,8 +9,10 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
 import dev.hypha.TaskContext;
@@ -193,6 +195,20 @@ class LongWaitsTest extends WithWorkers {
                         .retrying(RetryPolicy.upTo(3).evenAfterTimeout()));
         assertEquals(3, awaitState("slow", CallState.FAILED).attempt());
         assertEquals(82, RetryPolicy.during(ofDays(3)).attempts());
+    }
+
+    @Test
+    void aRunThatExceedsItsTimeLimitIsRetriedAndKeepsItsStack() throws Exception {
+        start();
+        var _ = hold("slow");
+        var slow = durable.submit(
+                "slow",
+                repeatable("slow")
+                        .timeLimit(ofMillis(100))
+                        .retrying(RetryPolicy.upTo(2).evenAfterTimeout()));
+        assertEquals(2, awaitState("slow", CallState.FAILED).attempt());
+        Failure failure = assertThrows(CallFailedException.class, slow::join).failure();
+        assertFalse(assertInstanceOf(Failure.TimedOut.class, failure).stack().isEmpty());
     }
 
     @Test

@@ -156,4 +156,12 @@ public abstract class RuntimeContract {
             return RuntimeContract.this.start(spec);
         }
     }
+
+    @Nested
+    final class TimeLimits extends TimeLimitsSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
 }

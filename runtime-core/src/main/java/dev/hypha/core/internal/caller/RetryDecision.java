@@ -50,6 +50,9 @@ public enum RetryDecision {
             case Failure.Lost _ when attempt.repeatable && attempt.lostNodes >= LOST_NODES_MAX -> POISONED;
             case Failure.Lost _, Failure.Threw _, Failure.Evicted _
             when attempt.repeatable -> attempt.againAfter(failure);
+            case Failure.TimedOut late
+            when late.exceededTimeLimit() && attempt.repeatable && attempt.rules.retriesAfterTimeout() ->
+                attempt.againAfter(failure);
             default -> OUTCOME;
         };
     }

@@ -193,7 +193,7 @@ public final class SpawnExtras {
 
     private Failure afterRun(Failure ran, Failure failure) {
         return switch (failure) {
-            case Failure.TimedOut _ -> Failure.TimedOut.after(ran, timeout);
+            case Failure.TimedOut late when !late.exceededTimeLimit() -> Failure.TimedOut.after(ran, timeout);
             case Failure _ when failure.mayHaveRun() -> failure;
             case Failure.Cancelled _ -> new Failure.Cancelled(true, false);
             case Failure.Incompatible _, Failure.Denied _ ->

@@ -34,6 +34,7 @@ public final class OutcomeFrame {
     private static final int FENCED = 11;
     private static final int POISONED = 12;
     private static final int EVICTED = 13;
+    private static final int TIME_LIMIT = 14;
 
     /// The phases by their numbers on the wire.
     private static final List<Phase> PHASES = List.of(Phase.PLACING, Phase.QUEUED, Phase.RUNNING);
@@ -120,6 +121,12 @@ public final class OutcomeFrame {
                     ThrownKinds.write(thrown, out);
                 }
             }
+            case Failure.TimedOut late
+            when late.exceededTimeLimit() -> {
+                out.begin(FrameType.OUTCOME, TIME_LIMIT, callId);
+                out.writeLong(late.timeout().toNanos());
+                writeStack(late.stack(), out);
+            }
             case Failure.TimedOut(var phase, var timeout) -> {
                 out.begin(FrameType.OUTCOME, TIMED_OUT, callId);
                 out.writeByte(numberOf(phase));
@@ -186,6 +193,7 @@ public final class OutcomeFrame {
                         ThrownFields.read(ThrownKinds.read(readThrowable(in, new Budget()), in), in), node);
             }
             case TIMED_OUT -> new Failure.TimedOut(phase(in.readByte()), Duration.ofNanos(in.readLong()));
+            case TIME_LIMIT -> Failure.TimedOut.atTimeLimit(Duration.ofNanos(in.readLong()), readStack(in));
             case NOT_STARTED -> new Failure.NotStarted(in.readText());
             case LOST -> new Failure.Lost(node(in));
             case UNPLACEABLE -> new Failure.Unplaceable(List.of());
@@ -261,13 +269,7 @@ public final class OutcomeFrame {
     private static void writeThrowable(ThrowableData data, WireWriter out, Budget budget) {
         out.writeString(data.type());
         out.writeString(cut(data.message()));
-        out.writeVarInt(data.frames().size());
-        for (StackTraceElement frame : data.frames()) {
-            out.writeString(frame.getClassName());
-            out.writeString(frame.getMethodName());
-            out.writeString(frame.getFileName());
-            out.writeInt(frame.getLineNumber());
-        }
+        writeStack(data.frames(), out);
         boolean cause = data.cause().isPresent() && budget.take(1) == 1;
         out.writeBoolean(cause);
         if (cause) {
@@ -283,14 +285,7 @@ public final class OutcomeFrame {
     private static ThrowableData readThrowable(WireReader in, Budget budget) {
         String type = in.readText();
         String message = in.readText();
-        int count = in.readVarInt();
-        if (count < 0 || count > in.remaining()) {
-            throw new WireException("HYP-WIRE-001 a stack of " + Integer.toUnsignedString(count) + " frames");
-        }
-        List<StackTraceElement> frames = new ArrayList<>(Math.min(count, ThrowableData.FRAMES_MAX));
-        for (int i = 0; i < count; i++) {
-            frames.add(new StackTraceElement(in.readText(), in.readText(), in.readString(), in.readInt()));
-        }
+        List<StackTraceElement> frames = readStack(in);
         Optional<ThrowableData> cause = Optional.empty();
         if (in.readBoolean()) {
             budget.takeAll(1);
@@ -307,6 +302,28 @@ public final class OutcomeFrame {
             suppressed.add(readThrowable(in, budget));
         }
         return new ThrowableData(type, message, frames, cause, suppressed);
+    }
+
+    private static void writeStack(List<StackTraceElement> frames, WireWriter out) {
+        out.writeVarInt(frames.size());
+        for (StackTraceElement frame : frames) {
+            out.writeString(frame.getClassName());
+            out.writeString(frame.getMethodName());
+            out.writeString(frame.getFileName());
+            out.writeInt(frame.getLineNumber());
+        }
+    }
+
+    private static List<StackTraceElement> readStack(WireReader in) {
+        int count = in.readVarInt();
+        if (count < 0 || count > in.remaining()) {
+            throw new WireException("HYP-WIRE-001 a stack of " + Integer.toUnsignedString(count) + " frames");
+        }
+        List<StackTraceElement> frames = new ArrayList<>(Math.min(count, ThrowableData.FRAMES_MAX));
+        for (int i = 0; i < count; i++) {
+            frames.add(new StackTraceElement(in.readText(), in.readText(), in.readString(), in.readInt()));
+        }
+        return frames;
     }
 
     private static String cut(String text) {

@@ -2,6 +2,7 @@ package dev.hypha.core.internal.frames;
 
 import dev.hypha.Call;
 import dev.hypha.CallOptions;
+import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.transport.FrameType;
 import dev.hypha.transport.FrameWriter;
@@ -24,7 +25,8 @@ public final class SpawnFrame {
     static final int NAME = 1 << 3;
     static final int LOG_CONTEXT = 1 << 4;
     static final int UNIT = 1 << 5;
-    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT | UNIT;
+    static final int TIME_LIMIT = 1 << 6;
+    static final int MORE_FLAGS = REJECTING | CALLERS | TRACE | NAME | LOG_CONTEXT | UNIT | TIME_LIMIT;
 
     /// The longest name of a call, in characters.
     public static final int NAME_LENGTH_MAX = 256;
@@ -56,7 +58,7 @@ public final class SpawnFrame {
                 | (priority != 0 ? PRIORITY : 0)
                 | (detached ? DETACHED : 0)
                 | (callers.isNone() && trace == null && name == null && log.isEmpty() ? 0 : DEMANDS)
-                | (call.unit().isEmpty() ? 0 : DEMANDS)
+                | (call.unit().isEmpty() && call.timeLimit().isEmpty() ? 0 : DEMANDS)
                 | (checkpoint != null ? CHECKPOINT : 0);
         if (options != CallOptions.DEFAULT) {
             flags |= (options.idempotencyKey().isPresent() ? IDEMPOTENCY_KEY : 0)
@@ -101,7 +103,8 @@ public final class SpawnFrame {
                 | (trace == null ? 0 : TRACE)
                 | (name == null ? 0 : NAME)
                 | (log.isEmpty() ? 0 : LOG_CONTEXT)
-                | (call.unit().isEmpty() ? 0 : UNIT)));
+                | (call.unit().isEmpty() ? 0 : UNIT)
+                | (call.timeLimit().isEmpty() ? 0 : TIME_LIMIT)));
         demands.write(out);
         if (!callers.isNone()) {
             CallersTable.write(callers, out);
@@ -117,6 +120,9 @@ public final class SpawnFrame {
         }
         if (call.unit().isPresent()) {
             out.writeString(call.unit().get());
+        }
+        if (call.timeLimit().isPresent()) {
+            out.writeLong(TimeLimit.saturatedNanos(call.timeLimit().get()));
         }
     }
 }

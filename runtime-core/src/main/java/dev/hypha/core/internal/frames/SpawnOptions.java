@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param logEntries the entries of the caller's log context
 /// @param checkpoint the checkpoint of an earlier attempt, if there is one
 /// @param unit the version of the unit in which the call runs; null for the class path
+/// @param timeLimitNanos how long the attempt may run, 0 if the caller sets no limit
 public record SpawnOptions(
         long timeoutNanos,
         int attempt,
@@ -33,12 +34,13 @@ public record SpawnOptions(
         @Nullable String name,
         LogEntries logEntries,
         @Nullable Checkpoint checkpoint,
-        @Nullable String unit) {
+        @Nullable String unit,
+        long timeLimitNanos) {
     /// The options of a frame without flags.
     ///
     /// @param callers the identity at the other end of the connection
     public static SpawnOptions plain(Callers callers) {
-        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null);
+        return new SpawnOptions(0, 1, 0, "", false, Demands.NONE, callers, null, null, LogEntries.NONE, null, null, 0);
     }
 
     /// Reads the options that [SpawnFrame#begin] wrote after the number of the task.
@@ -59,6 +61,7 @@ public record SpawnOptions(
         @Nullable String name = null;
         LogEntries log = LogEntries.NONE;
         @Nullable String unit = null;
+        long timeLimitNanos = 0;
         if ((flags & SpawnFrame.DEMANDS) != 0) {
             int more = in.readByte();
             if ((more & ~SpawnFrame.MORE_FLAGS) != 0) {
@@ -70,6 +73,7 @@ public record SpawnOptions(
             name = (more & SpawnFrame.NAME) != 0 ? readName(in) : null;
             log = (more & SpawnFrame.LOG_CONTEXT) != 0 ? LogEntries.read(in) : log;
             unit = (more & SpawnFrame.UNIT) != 0 ? UnitFrame.readVersion(in) : null;
+            timeLimitNanos = (more & SpawnFrame.TIME_LIMIT) != 0 ? readTimeLimit(in) : 0;
         }
         @Nullable Checkpoint checkpoint = (flags & SpawnFrame.CHECKPOINT) != 0 ? Checkpoint.readCounted(in) : null;
         return new SpawnOptions(
@@ -84,7 +88,8 @@ public record SpawnOptions(
                 name,
                 log,
                 checkpoint,
-                unit);
+                unit,
+                timeLimitNanos);
     }
 
     /// Reads and checks a name. It must be one line, because names are shown in logs and tables, and the sender
@@ -98,5 +103,13 @@ public record SpawnOptions(
                     + " characters, was one of " + name.length());
         }
         return name;
+    }
+
+    private static long readTimeLimit(WireReader in) {
+        long nanos = in.readLong();
+        if (nanos <= 0) {
+            throw new WireException("HYP-WIRE-001 SPAWN with a time limit of " + nanos + " ns");
+        }
+        return nanos;
     }
 }

@@ -96,6 +96,16 @@ public record StoredFailure(
                 switch (failure) {
                     case Failure.Threw(var thrown, var node) ->
                         new StoredFailure("threw", null, null, List.of(node.name()), Thrown.of(thrown), false, false);
+                    case Failure.TimedOut late
+                    when late.exceededTimeLimit() ->
+                        new StoredFailure(
+                                "timed-out",
+                                late.phase().name(),
+                                late.timeout().toString(),
+                                null,
+                                Thrown.of(new ThrowableData("", "", late.stack(), Optional.empty(), List.of())),
+                                false,
+                                false);
                     case Failure.TimedOut(var phase, var timeout) ->
                         new StoredFailure("timed-out", phase.name(), timeout.toString(), null, null, false, false);
                     case Failure.Lost(var node) -> at("lost", null, List.of(node));
@@ -145,8 +155,11 @@ public record StoredFailure(
         return switch (kind) {
             case "threw" -> new Failure.Threw(Objects.requireNonNull(thrown).data(), at.getFirst());
             case "timed-out" ->
-                new Failure.TimedOut(
-                        Failure.TimedOut.Phase.valueOf(Objects.requireNonNull(code)), Duration.parse(said));
+                thrown != null
+                        ? Failure.TimedOut.atTimeLimit(
+                                Duration.parse(said), thrown.data().frames())
+                        : new Failure.TimedOut(
+                                Failure.TimedOut.Phase.valueOf(Objects.requireNonNull(code)), Duration.parse(said));
             case "lost" -> new Failure.Lost(at.getFirst());
             case "poisoned" -> new Failure.Poisoned(at);
             case "denied" -> new Failure.Denied(at.getFirst(), said);

@@ -5,21 +5,26 @@ import dev.hypha.Call;
 import dev.hypha.RetryPolicy;
 import dev.hypha.RetryRules;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The options of a call that do not decide who claims it.
 ///
+/// @param timeout the limit of each run. It covers the time limit, because older workers know only this field
 /// @param ancestorLanes the lanes that the ancestors of a step hold
+/// @param timeLimit the time limit of the call
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record StoredOptions(
         Optional<String> name,
         Optional<Duration> timeout,
         Optional<Retries> retries,
-        Optional<List<String>> ancestorLanes) {
+        Optional<List<String>> ancestorLanes,
+        Optional<Duration> timeLimit) {
     private static final String EMPTY_JSON = "{}";
     private static final StoredOptions EMPTY =
-            new StoredOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            new StoredOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /// The parts of [RetryRules] that are data.
     public record Retries(
@@ -41,7 +46,7 @@ public record StoredOptions(
                 && rules.exceptedClassNames().isEmpty();
         StoredOptions options = new StoredOptions(
                 call.name(),
-                call.timeout(),
+                runLimit(call),
                 plain
                         ? Optional.empty()
                         : Optional.of(new Retries(
@@ -49,7 +54,8 @@ public record StoredOptions(
                                 rules.exceptedClassNames(),
                                 rules.retriesIfChildrenGaveUp(),
                                 rules.retriesAfterTimeout())),
-                ancestorLanes.isEmpty() ? Optional.empty() : Optional.of(ancestorLanes));
+                ancestorLanes.isEmpty() ? Optional.empty() : Optional.of(ancestorLanes),
+                call.timeLimit());
         return options.equals(EMPTY) ? EMPTY_JSON : Json.write(options);
     }
 
@@ -62,7 +68,13 @@ public record StoredOptions(
 
     <R> Call<R> applyTo(Call<R> bare) {
         Call<R> call = name.isPresent() ? bare.named(name.get()) : bare;
-        call = timeout.isPresent() ? call.within(timeout.get()) : call;
+        call = timeLimit.isPresent() ? call.timeLimit(timeLimit.get()) : call;
+        call = timeout.isPresent() && !timeout.equals(timeLimit) ? call.within(timeout.get()) : call;
         return retries.isPresent() ? call.retrying(retries.get().rules()) : call;
+    }
+
+    /// How long a run may take: `within` and `timeLimit` both count from its start.
+    public static Optional<Duration> runLimit(Call<?> call) {
+        return Stream.concat(call.timeout().stream(), call.timeLimit().stream()).min(Comparator.naturalOrder());
     }
 }

@@ -6,6 +6,7 @@ import dev.hypha.durable.DurableException;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Millis;
 import dev.hypha.durable.internal.data.Names;
+import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.durable.internal.store.Report;
@@ -245,7 +246,7 @@ public final class Parent {
 
     /// Leaving memory does not prolong `within`.
     private long keptDeadline() throws InterruptedException {
-        return run.call().timeout().isEmpty()
+        return StoredOptions.runLimit(run.call()).isEmpty()
                 ? Millis.MAX
                 : insisting(store -> Optional.of(store.waits().deadline(run.runId())));
     }

@@ -12,6 +12,7 @@ import dev.hypha.durable.internal.data.CheckedBytes;
 import dev.hypha.durable.internal.data.Errors;
 import dev.hypha.durable.internal.data.Origin;
 import dev.hypha.durable.internal.data.StoredFailure;
+import dev.hypha.durable.internal.data.StoredOptions;
 import dev.hypha.durable.internal.data.Wake;
 import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.Report;
@@ -22,6 +23,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.internal.ErrorGuard;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -226,8 +228,10 @@ public final class Run implements StoredRun {
 
     /// Ends the run at the deadline of an earlier one, by the store's clock.
     void expireAt(long deadline) {
-        Failure timedOut = new Failure.TimedOut(
-                Failure.TimedOut.Phase.RUNNING, call().timeout().orElseThrow());
+        Optional<Duration> limit = StoredOptions.runLimit(call());
+        Failure timedOut = limit.equals(call().timeLimit())
+                ? Failure.TimedOut.atTimeLimit(limit.orElseThrow(), List.of())
+                : new Failure.TimedOut(Failure.TimedOut.Phase.RUNNING, limit.orElseThrow());
         Runnable expire = () -> request(Stop.EXPIRE, Optional.of(new RunEnding(this, false, false).reportOf(timedOut)));
         if (deadline <= runs.storeTime()) {
             expire.run();
@@ -254,7 +258,7 @@ public final class Run implements StoredRun {
 
     /// `within` begins anew after a restart. So a call that has one runs again at once, and not when its wait ends.
     private Optional<String> waitAfterRestart() {
-        return currentWait().map(wait -> call().timeout().isPresent() ? Wake.reasonIn(wait) : wait);
+        return currentWait().map(wait -> StoredOptions.runLimit(call()).isPresent() ? Wake.reasonIn(wait) : wait);
     }
 
     /// The column `waiting`. It has no conditions while other threads or spawned calls are at work, which a new run

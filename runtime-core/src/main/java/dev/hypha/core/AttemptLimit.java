@@ -1,0 +1,78 @@
+package dev.hypha.core;
+
+import dev.hypha.Failure;
+import dev.hypha.core.internal.support.TimeLimit;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The time limit of a running [Execution]. When it is over, this notes where the function is, and stops the call.
+final class AttemptLimit {
+    private final Execution call;
+    private final TimeLimit limit;
+    private @Nullable Failure exceeded;
+    private boolean returned;
+
+    private AttemptLimit(Execution call, Duration time) {
+        this.call = call;
+        this.limit = TimeLimit.of(time);
+    }
+
+    /// Starts the time of a call that has a limit, just before its function.
+    static void start(Execution call) {
+        Optional<Duration> time = call.timeLimit();
+        if (time.isEmpty()) {
+            return;
+        }
+        AttemptLimit started = new AttemptLimit(call, time.get());
+        call.family().limit = started;
+        Future<?> timer = call.node.timers().afterNanos(started.limit.remainingNanos(), started::expire);
+        if (!call.family().atEnd(() -> started.end(timer))) {
+            started.end(timer);
+        }
+    }
+
+    /// The time until the deadline or the time limit of a call, whichever comes first.
+    static Optional<Duration> remaining(Execution call) {
+        @Nullable AttemptLimit own = of(call);
+        TimeLimit first = TimeLimit.until(call.deadlineNanos()).orSooner(own != null ? own.limit : TimeLimit.NONE);
+        return first.isNone() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, first.remainingNanos())));
+    }
+
+    /// The failure of a call that has exceeded its limit, or null.
+    static @Nullable Failure failureOf(Execution call) {
+        @Nullable AttemptLimit own = of(call);
+        return own != null ? own.exceeded() : null;
+    }
+
+    private static @Nullable AttemptLimit of(Execution call) {
+        @Nullable Family members = call.familyOrNull();
+        return members != null ? members.limit : null;
+    }
+
+    private synchronized @Nullable Failure exceeded() {
+        return exceeded;
+    }
+
+    private synchronized void end(Future<?> timer) {
+        returned = true;
+        timer.cancel(false);
+    }
+
+    private void expire() {
+        Thread own = Objects.requireNonNull(call.thread());
+        @Nullable Supplier<Optional<Thread>> worker = call.family().worker;
+        Thread working = worker == null ? own : worker.get().orElse(own);
+        Failure failure = Failure.TimedOut.atTimeLimit(limit.time(), Frames.ofFunction(working.getStackTrace()));
+        synchronized (this) {
+            if (returned || call.isStopping()) {
+                return;
+            }
+            exceeded = failure;
+        }
+        call.expire();
+    }
+}
