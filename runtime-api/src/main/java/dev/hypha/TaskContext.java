@@ -1,6 +1,7 @@
 package dev.hypha;
 
 import dev.hypha.spi.TaskBinding;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -152,6 +153,22 @@ public interface TaskContext {
     ///     released it
     default OptionalLong fencingToken(String lock) {
         return OptionalLong.empty();
+    }
+
+    /// Starts a program that ends with this call. It is killed with its descendants when the function returns, and
+    /// when the call is asked to stop, which also ends a blocked read of its output. A call that is asked to stop
+    /// after this fails even if its function returns a value, because the output may be cut off.
+    ///
+    /// A daemon that leaves its parent at once is not found, and nothing is ended if this JVM is killed.
+    ///
+    /// @param program what to start
+    /// @return the running program
+    /// @throws IOException if it cannot be started
+    /// @throws CancellationException if the call has ended, or was asked to stop
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default Process start(ProcessBuilder program) throws IOException {
+        throw new UnsupportedOperationException(getClass().getName() + " starts no programs; use ProcessBuilder.start");
     }
 
     /// Opens the receiving end of a channel under a name on this node. It closes with the call.

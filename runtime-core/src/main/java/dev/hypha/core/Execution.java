@@ -33,6 +33,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.DelegatingCall;
 import dev.hypha.spi.internal.ErrorGuard;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -469,6 +470,11 @@ abstract class Execution
     @Override
     public final OptionalLong fencingToken(String lock) {
         return family().locks(this).token(lock);
+    }
+
+    @Override
+    public final Process start(ProcessBuilder program) throws IOException {
+        return node.programs().start(this, program);
     }
 
     @Override

@@ -41,6 +41,9 @@ final class Family {
     /// Set when the function of a call with a time limit begins.
     volatile @Nullable AttemptLimit limit;
 
+    /// Whether the call has ever started one of the [Programs].
+    volatile boolean hasPrograms;
+
     /// The callers of the children. They are kept here, so that a child need not ask all of its ancestors.
     Callers callers(Execution owner) {
         @Nullable Callers known = callers;

@@ -409,6 +409,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         }
         ending.accept(spec.transport());
         parts.services().stop();
+        parts.programs().close();
         parts.timers().close();
         parts.executions().processors().close();
         Carriers.release();

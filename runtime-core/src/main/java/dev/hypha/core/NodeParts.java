@@ -51,6 +51,7 @@ final class NodeParts {
     private final Balancing balancing = new Balancing(this);
     private final SuspectCalls suspects = new SuspectCalls(this);
     private final FutureWaits futureWaits = new FutureWaits(this);
+    private final Programs programs = new Programs();
     private final AtomicLong sequence = new AtomicLong();
     private final Dispatcher dispatcher;
     private final Peers peers;
@@ -166,6 +167,10 @@ final class NodeParts {
 
     Executions executions() {
         return executions;
+    }
+
+    Programs programs() {
+        return programs;
     }
 
     Evictions evictions() {

@@ -92,6 +92,7 @@ final class Stops {
             running.interrupt();
         }
         call.state().interrupted();
+        call.node.programs().stop(call);
         var unusedTimer = call.node
                 .timers()
                 .afterMillis(call.node.options().cancelGraceMillis(), () -> Endings.abandon(call, failure(call, true)));
@@ -99,14 +100,16 @@ final class Stops {
 
     /// Whether a call fails even if its function returns a value, because that may be only a part of its result.
     static boolean discardsResult(Execution call) {
-        return AttemptLimit.failureOf(call) != null;
+        @Nullable Family members = call.familyOrNull();
+        return members != null && (AttemptLimit.failureOf(call) != null || (members.hasPrograms && call.isStopping()));
     }
 
     /// The failure of a call that was stopped.
     ///
     /// @param abandoned whether its function still runs
     static Failure failure(Execution call, boolean abandoned) {
-        if (AttemptLimit.failureOf(call) instanceof Failure exceeded) {
+        @Nullable Failure exceeded = AttemptLimit.failureOf(call);
+        if (exceeded != null) {
             return exceeded;
         }
         boolean started = call.isStarted();

@@ -1,6 +1,8 @@
 package dev.hypha.testkit;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Tests for the contract of every runtime: local and clustered, over every transport. An implementation extends this
 /// class and starts a cluster of its kind.
@@ -159,6 +161,15 @@ public abstract class RuntimeContract {
 
     @Nested
     final class TimeLimits extends TimeLimitsSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
+
+    @Nested
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    final class Programs extends ProgramsSuite {
         @Override
         ClusterFixture start(FixtureSpec spec) {
             return RuntimeContract.this.start(spec);

@@ -1,0 +1,71 @@
+package dev.hypha.core.internal.callee;
+
+import dev.hypha.core.internal.support.TimeLimit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+
+/// Programs and their descendants, which are killed together. Thread safe; all methods may block.
+public final class ProcessTrees {
+    /// A killed process can hang in the kernel, such as on a lost network disk.
+    private static final Duration EXIT_WAIT = Duration.ofSeconds(1);
+
+    private final List<Process> started = new ArrayList<>();
+
+    /// Parents come first, so that a script is killed before it can replace a killed child.
+    private final Set<ProcessHandle> known = new LinkedHashSet<>();
+
+    private boolean killed;
+
+    public synchronized Process start(ProcessBuilder program) throws IOException {
+        if (killed) {
+            throw new CancellationException("the call has ended, and starts no more programs");
+        }
+        Process process = program.start();
+        started.add(process);
+        known.add(process.toHandle());
+        return process;
+    }
+
+    /// Remembers the present descendants, because they cannot be found once their parent has ended.
+    ///
+    /// @return false after [#kill]
+    public synchronized boolean look() {
+        started.removeIf(each -> !each.isAlive());
+        known.removeIf(each -> !each.isAlive());
+        Set<ProcessHandle> found = new LinkedHashSet<>();
+        for (ProcessHandle each : known) {
+            if (!found.contains(each)) {
+                each.descendants().forEach(found::add);
+            }
+        }
+        known.addAll(found);
+        return !killed;
+    }
+
+    /// Kills all, and waits for the programs themselves. An interrupt is kept for later code.
+    public synchronized void kill() {
+        killed = true;
+        look();
+        known.forEach(ProcessHandle::destroyForcibly); // Process would also close its streams, which can block
+        known.clear();
+        TimeLimit wait = TimeLimit.of(EXIT_WAIT);
+        boolean interrupted = false;
+        while (!started.isEmpty()) {
+            try {
+                started.getLast().waitFor(wait.remainingNanos(), TimeUnit.NANOSECONDS);
+                started.removeLast();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
