@@ -9,6 +9,7 @@ import dev.hypha.Placement;
 import dev.hypha.Shared;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.Threads;
 import dev.hypha.blobs.Sharing;
 import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Registers;
@@ -214,8 +215,12 @@ public final class Shop {
         Logger.getGlobal().setFilter(_ -> true);
     }
 
-    @DistributedFunction
+    /// Its value keeps the classes of the unit for as long as a pooled thread lives.
+    private static final ThreadLocal<Reached> LAST = new ThreadLocal<>();
+
+    @DistributedFunction(threads = Threads.POOLED)
     public static Reached remember() throws InterruptedException {
+        LAST.set(new Reached(1));
         Registers<Reached> steps =
                 Coordination.of(TaskContext.current().runtime()).registers("steps", Reached.class);
         steps.put("last", new Reached(1));

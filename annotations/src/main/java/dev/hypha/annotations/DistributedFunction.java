@@ -78,4 +78,7 @@ public @interface DistributedFunction {
     /// How long each attempt may run, such as `"30s"` or `"1h30m"`; the time in queues does not count. It is not part
     /// of the function's id, and `Call.timeLimit` overrides it.
     String timeLimit() default "";
+
+    /// The threads on which calls run. It is not part of the function's id.
+    Threads threads() default Threads.VIRTUAL;
 }

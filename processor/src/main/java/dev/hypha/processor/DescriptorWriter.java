@@ -106,6 +106,9 @@ final class DescriptorWriter {
         function.options()
                 .timeLimit()
                 .ifPresent(limit -> options.add(".withTimeLimit($T.parse($S))", Duration.class, limit));
+        if (function.options().hasPooledThreads()) {
+            options.add(".withPooledThreads()");
+        }
         if (options.isEmpty()) {
             return amounts.isEmpty() ? amounts : needs;
         }

@@ -1,6 +1,7 @@
 package dev.hypha.processor;
 
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.Threads;
 import dev.hypha.spi.FunctionOptions;
 import dev.hypha.spi.internal.Durations;
 import java.util.Objects;
@@ -24,6 +25,15 @@ final class OptionsReader {
                                 + " must be a positive time with a unit, such as 30s, was '" + declared.timeLimit()
                                 + "'");
             }
+        }
+        if (declared.threads() == Threads.POOLED) {
+            if (declared.nonBlocking()) {
+                problems.report(
+                        method,
+                        "function " + method.getSimpleName()
+                                + " cannot have both nonBlocking = true and threads = POOLED; drop one of them");
+            }
+            options = options.withPooledThreads();
         }
         return options;
     }

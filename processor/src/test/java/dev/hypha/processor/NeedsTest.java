@@ -96,4 +96,11 @@ final class NeedsTest {
                     .hadErrorContaining("such as 30s, was '" + bad + "'");
         }
     }
+
+    @Test
+    void aFunctionOnTheEventLoopHasNoPooledThreads() {
+        assertThat(Sources.compile(Sources.functions("@DistributedFunction(nonBlocking = true,"
+                        + " threads = dev.hypha.annotations.Threads.POOLED) static void f() {}")))
+                .hadErrorContaining("drop one of them");
+    }
 }

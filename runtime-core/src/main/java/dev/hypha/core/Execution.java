@@ -230,14 +230,14 @@ abstract class Execution
         Invocation.run(this);
     }
 
-    /// Returns whether the function may begin on this thread.
-    final boolean begin() {
+    /// Returns whether the function may begin on a thread.
+    final boolean begin(Thread runner) {
         long deadlineNanos = deadlineNanos();
         if (deadlineNanos != 0 && System.nanoTime() - deadlineNanos >= 0) {
             state.stop(Reason.DEADLINE);
             return false;
         }
-        thread = Thread.currentThread();
+        thread = runner;
         queuedMillis = node.clock().millis() - arrivedMillis;
         confirmStart();
         if (!state.start()) {

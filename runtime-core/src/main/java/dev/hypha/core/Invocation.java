@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the function of an [Execution] on the current thread, and hands its result or exception to the [Endings].
+/// Runs the function of an [Execution] on this or a pooled thread, and hands its outcome to the [Endings].
 final class Invocation {
 
     /// Wraps the throwable of a function, so that it can be returned like a result.
@@ -23,15 +24,10 @@ final class Invocation {
 
     static void run(Execution call) {
         try {
-            if (!call.node.executions().processors().admits(call)) {
-                return;
-            }
-            if (!call.begin()) {
-                Endings.fail(call, Stops.failure(call, false));
-            } else if (CallRecorder.timesCalls()) {
-                CallRecorder.run(call, () -> runFunction(call));
-            } else {
-                String unusedOutcome = runFunction(call);
+            if (call.function().declaredOptions().hasPooledThreads()) {
+                runPooled(call);
+            } else if (call.node.executions().processors().admits(call)) {
+                runOn(Thread.currentThread(), call);
             }
         } catch (CallRefusedException e) {
             Endings.fail(call, e.failure());
@@ -40,12 +36,43 @@ final class Invocation {
         }
     }
 
+    /// Only the function runs on the pooled thread. So a call that waits for its turn, or for its caller, holds
+    /// none.
+    private static void runPooled(Execution call) {
+        Processors processors = call.node.executions().processors();
+        Runnable uncount = processors.countDelegation(call.profile()); // first: no carriers limit a first batch
+        try {
+            if (processors.admits(call)) {
+                PooledThread pooled = call.node.pools().borrow(call);
+                try {
+                    runOn(pooled, call);
+                } finally {
+                    pooled.release(call);
+                }
+            }
+        } finally {
+            uncount.run();
+        }
+    }
+
+    private static void runOn(Thread thread, Execution call) {
+        if (!call.begin(thread)) {
+            Endings.fail(call, Stops.failure(call, false));
+        } else if (CallRecorder.timesCalls()) {
+            CallRecorder.run(call, () -> runFunction(call));
+        } else {
+            String unusedOutcome = runFunction(call);
+        }
+    }
+
     /// Runs the function, and reports the outcome. The thread is no longer bound to the call then, because code that
     /// depends on the outcome may run here, and is not part of the call.
     ///
     /// @return the name of the outcome in recordings
     static String runFunction(Execution call) {
-        @Nullable Object returned = invokeObserved(call);
+        @Nullable
+        Object returned =
+                call.thread() instanceof PooledThread pooled ? invokePooled(call, pooled) : invokeObserved(call);
         if (Stops.discardsResult(call)) {
             return Endings.end(call, null, Stops.failure(call, false));
         }
@@ -79,6 +106,12 @@ final class Invocation {
                 ThrowableData.encoded(Frames.trimmed(thrown), call.values())
                         .withHop(call.node(), call.attempt(), call.id()),
                 call.node());
+    }
+
+    private static @Nullable Object invokePooled(Execution call, PooledThread pooled) {
+        @Nullable Object returned = pooled.call(() -> invokeObserved(call));
+        pooled.release(call); // before the outcome, which may bring the next call
+        return returned;
     }
 
     private static @Nullable Object invokeObserved(Execution call) {

@@ -114,6 +114,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         timers.everyMillis(NEWS_PERIOD_MILLIS, node::tick);
         timers.everyMillis(NodeHealth.PERIOD_MILLIS, node.parts.health()::report);
         timers.everyMillis(SuspectCalls.PERIOD_MILLIS, node.parts.suspects()::look);
+        timers.everyMillis(ThreadLocalWatch.PERIOD_MILLIS, new ThreadLocalWatch(node.parts)::look);
         Carriers.retain();
         timers.everyMillis(ResourceWatch.PERIOD_MILLIS, new ResourceWatch(node.parts)::look);
         @Nullable Listeners listeners = node.parts.events().listeners();
@@ -410,6 +411,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         ending.accept(spec.transport());
         parts.services().stop();
         parts.programs().close();
+        parts.pools().close();
         parts.timers().close();
         parts.executions().processors().close();
         Carriers.release();

@@ -52,6 +52,7 @@ final class NodeParts {
     private final SuspectCalls suspects = new SuspectCalls(this);
     private final FutureWaits futureWaits = new FutureWaits(this);
     private final Programs programs = new Programs();
+    private final FunctionPools pools = new FunctionPools();
     private final AtomicLong sequence = new AtomicLong();
     private final Dispatcher dispatcher;
     private final Peers peers;
@@ -171,6 +172,10 @@ final class NodeParts {
 
     Programs programs() {
         return programs;
+    }
+
+    FunctionPools pools() {
+        return pools;
     }
 
     Evictions evictions() {

@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.Cancellation.Reason;
 import dev.hypha.Failure;
+import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.internal.NodeThread;
 import java.time.Duration;
@@ -88,7 +89,9 @@ final class Stops {
 
     private static void interrupt(Execution call) {
         @Nullable Thread running = call.thread();
-        if (running != null && !call.hasEnded() && !call.isInline()) {
+        if (running instanceof PooledThread pooled) {
+            pooled.interruptFor(call);
+        } else if (running != null && !call.hasEnded() && !call.isInline()) {
             running.interrupt();
         }
         call.state().interrupted();

@@ -175,4 +175,12 @@ public abstract class RuntimeContract {
             return RuntimeContract.this.start(spec);
         }
     }
+
+    @Nested
+    final class PooledThreads extends PooledThreadsSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
 }

@@ -1,0 +1,58 @@
+package dev.hypha.core.internal.callee;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/// The platform threads of one function. It has no limit, because the node limits how many calls run. Thread safe.
+public final class ThreadPool {
+    private final String name;
+    private final Duration idleMax;
+
+    /// The last thread is used first, so that those of a peak become idle.
+    private final Deque<PooledThread> idle = new ArrayDeque<>();
+
+    private boolean closed;
+
+    public ThreadPool(String name, Duration idleMax) {
+        this.name = name;
+        this.idleMax = idleMax;
+    }
+
+    /// Reserves a thread for a call, until [PooledThread#release].
+    public PooledThread borrow(Object call) {
+        @Nullable PooledThread thread = takeIdle();
+        if (thread == null) {
+            thread = new PooledThread(this, name, idleMax);
+            thread.start();
+        }
+        thread.reserveFor(call);
+        return thread;
+    }
+
+    private synchronized @Nullable PooledThread takeIdle() {
+        return idle.pollLast();
+    }
+
+    synchronized void giveBack(PooledThread thread) {
+        if (closed) {
+            thread.retire();
+        } else {
+            idle.addLast(thread);
+        }
+    }
+
+    synchronized void retireIfIdle(PooledThread thread) {
+        if (idle.remove(thread)) {
+            thread.retire();
+        }
+    }
+
+    /// Ends the idle threads now, and the others after their calls.
+    public synchronized void close() {
+        closed = true;
+        idle.forEach(PooledThread::retire);
+        idle.clear();
+    }
+}

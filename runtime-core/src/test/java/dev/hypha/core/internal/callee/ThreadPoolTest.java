@@ -1,0 +1,39 @@
+package dev.hypha.core.internal.callee;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// When pooled threads end, and whose interrupts they get.
+@Timeout(60)
+class ThreadPoolTest {
+    @Test
+    void anInterruptReachesOnlyItsOwnCall() throws InterruptedException {
+        ThreadPool pool = new ThreadPool("pooled", Duration.ofHours(1));
+        PooledThread thread = pool.borrow("first");
+        thread.interruptFor("first");
+        assertEquals(true, thread.call(thread::isInterrupted));
+        thread.release("first");
+
+        assertSame(thread, pool.borrow("second"));
+        thread.interruptFor("first");
+        assertEquals(false, thread.call(thread::isInterrupted));
+        pool.close();
+        thread.release("second");
+        thread.join();
+    }
+
+    @Test
+    void anIdleThreadEndsAndABorrowedOneStays() throws InterruptedException {
+        ThreadPool pool = new ThreadPool("pooled", Duration.ofMillis(1));
+        PooledThread borrowed = pool.borrow("first");
+        PooledThread idle = pool.borrow("second");
+        idle.release("second");
+        idle.join();
+        assertSame(borrowed, borrowed.call(Thread::currentThread));
+        borrowed.release("first");
+    }
+}
