@@ -48,7 +48,7 @@ public record RetryPolicy(int attempts, Duration pause, Duration pauseMax) {
     }
 
     /// Attempts for about so long, as jobs need them to outlast an outage. The wait between them starts at 5 s and
-    /// grows to at most an hour.
+    /// grows to at most an hour. A call that no node may run waits for a worker during this time.
     ///
     /// @param time the least sum of all waits, such as three days
     /// @return the policy

@@ -30,9 +30,11 @@ final class Dispatcher {
     private final NodeParts node;
     private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
+    private final WorkerWaits workerWaits;
 
     Dispatcher(NodeParts node) {
         this.node = node;
+        this.workerWaits = new WorkerWaits(node);
     }
 
     OpenCalls open() {
@@ -113,7 +115,9 @@ final class Dispatcher {
             return;
         }
 
-        long seen = call.known().needsSuccessor ? node.peers().destinations().viewNumber() : 0;
+        long seen = call.known().needsSuccessor || call.call().options().retry().attempts() > 1
+                ? node.peers().destinations().viewNumber()
+                : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
                 @Nullable Failure refusal = runHere(call);
@@ -132,6 +136,8 @@ final class Dispatcher {
                 }
             }
             case Choice.Later(long view) -> waitForNodes(call, view);
+            case Choice.Unable(var why) when waitsForWorker(call, why, seen) -> {}
+            case Choice.Nowhere(var why) when why != null && waitsForWorker(call, why, seen) -> {}
             case Choice.Unable _, Choice.Nowhere _
             when call.known().lastRun instanceof Failure.Moved -> waitToMove(call);
             case Choice.Unable _, Choice.Nowhere _
@@ -252,10 +258,24 @@ final class Dispatcher {
     /// Lets a call wait, because no node that may run it is connected, but one may connect soon.
     private void waitForNodes(SpawnedCall<?> call, long view) {
         if (hasWaitedLongEnough(call)) {
-            call.failUnplaced(node.peers().destinations().unplaced(call.call()));
+            Failure why = node.peers().destinations().unplaced(call.call());
+            if (!waitsForWorker(call, why, view)) {
+                call.failUnplaced(why);
+            }
             return;
         }
         waitForChange(call, view);
+    }
+
+    /// Lets a call wait that no node may run.
+    ///
+    /// @return false if its retry policy has no time for that
+    private boolean waitsForWorker(SpawnedCall<?> call, Failure why, long view) {
+        long nanos = workerWaits.nanosLeft(call, why);
+        if (nanos > 0 && enterPending(call)) {
+            workerWaits.await(call, why, view, nanos);
+        }
+        return nanos > 0;
     }
 
     private boolean hasWaitedLongEnough(SpawnedCall<?> call) {

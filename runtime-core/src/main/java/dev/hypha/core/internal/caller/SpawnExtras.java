@@ -49,6 +49,11 @@ public final class SpawnExtras {
 
     private boolean waitsForDrain;
 
+    /// Why no node may run the call, while its retry policy lets it wait for one.
+    public volatile @Nullable Failure lacksWorker;
+
+    public long waitedForWorkersNanos;
+
     /// Whether one of the nodes that have refused the attempt will take it when other large calls have ended, or
     /// when it has loaded the unit.
     public volatile boolean fitsLater;
@@ -227,6 +232,9 @@ public final class SpawnExtras {
     public Optional<String> waitsFor() {
         if (!pending) {
             return Optional.empty();
+        }
+        if (lacksWorker instanceof Failure why) {
+            return Optional.of("it waits for a worker while its retry policy has time left; " + why.message());
         }
         return Optional.of(
                 tried.isEmpty() && lastRun == null
