@@ -158,6 +158,22 @@ public interface JoinScope<R> extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " has no deadline; use Call.within");
     }
 
+    /// Limits how often calls of this scope start, for a service with a quota. Must be called before the first
+    /// call is spawned.
+    ///
+    /// Starts are spread evenly. Retries count, and nested calls do not. A call waits for its turn at the caller,
+    /// where it counts towards the window and its deadline runs.
+    ///
+    /// @param starts how many attempts may start in any period, at least 1
+    /// @param period a positive duration
+    /// @return this scope
+    /// @throws IllegalStateException if the scope has a rate, or has spawned a call
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> rate(int starts, Duration period) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no rate; use a smaller window");
+    }
+
     /// Sets a listener for the progress that calls of this scope report with [TaskContext#report].
     ///
     /// ```java

@@ -7,6 +7,7 @@ import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.OpenCalls;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
+import dev.hypha.core.internal.caller.StartRate;
 import dev.hypha.core.internal.code.BoundFunctions;
 import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
@@ -108,6 +109,14 @@ final class Dispatcher {
     void dispatch(SpawnedCall<?> call) {
         if (call.isDone()) {
             return; // it is no longer pending
+        }
+
+        @Nullable StartRate rate = call.known().rate;
+        if (rate != null && call.known().ratedAttempt != call.attempt()) {
+            if (enterPending(call)) {
+                RatedAttempt.await(call, rate);
+            }
+            return;
         }
 
         if (call.known().fitsLater && call.hasKey() && !call.call().placement().rejecting()) {

@@ -12,6 +12,7 @@ import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.Scope;
+import dev.hypha.core.internal.caller.StartRate;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.LogEntries;
@@ -197,14 +198,17 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public <R> JoinHandle<R> spawn(Call<R> call) {
-        return spawn(call, TimeLimit.NONE);
+        return spawn(call, TimeLimit.NONE, null);
     }
 
     /// Starts a call of a scope.
     ///
     /// @param scope the time limit of the scope
-    <R> Handle<R> spawn(Call<R> call, TimeLimit scope) {
+    <R> Handle<R> spawn(Call<R> call, TimeLimit scope, @Nullable StartRate rate) {
         SpawnedCall<R> spawned = newCall(call, false);
+        if (rate != null) {
+            spawned.extras().rate = rate;
+        }
         parts.dispatcher().spawn(spawned, scope);
         return spawned;
     }

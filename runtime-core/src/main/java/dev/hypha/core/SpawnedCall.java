@@ -381,6 +381,11 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         return CallerState.isQueued(state);
     }
 
+    @Override
+    public boolean waitsToStart() {
+        return !CallerState.mayRun(state);
+    }
+
     boolean isCancelRequested() {
         return CallerState.isCancelled(state);
     }

@@ -183,4 +183,12 @@ public abstract class RuntimeContract {
             return RuntimeContract.this.start(spec);
         }
     }
+
+    @Nested
+    final class PacedScopes extends PacedScopesSuite {
+        @Override
+        ClusterFixture start(FixtureSpec spec) {
+            return RuntimeContract.this.start(spec);
+        }
+    }
 }

@@ -266,4 +266,7 @@ public abstract class Handle<R> implements JoinHandle<R> {
             stage.complete(value(ended));
         }
     }
+
+    /// Whether the current attempt has certainly not started.
+    public abstract boolean waitsToStart();
 }

@@ -32,17 +32,19 @@ public final class Scope<R> implements JoinScope<R> {
     private static final String CLOSED = "the scope is cancelled or closed and spawns no more";
 
     private final DistributedRuntime node;
-    private final BiFunction<Call<R>, TimeLimit, Handle<R>> spawning;
+    private final Spawner<R> spawning;
     private final ScopeCalls<R> calls;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
+    private @Nullable StartRate rate;
 
-    public Scope(
-            DistributedRuntime node,
-            BiFunction<Call<R>, TimeLimit, Handle<R>> spawning,
-            int window,
-            Duration cancelGrace) {
+    /// Starts a call with the deadline and the rate of its scope.
+    public interface Spawner<R> {
+        Handle<R> spawn(Call<R> call, TimeLimit limit, @Nullable StartRate rate);
+    }
+
+    public Scope(DistributedRuntime node, Spawner<R> spawning, int window, Duration cancelGrace) {
         this.spawning = spawning;
         this.node = node;
         this.calls = new ScopeCalls<>(window, cancelGrace);
@@ -69,7 +71,7 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     private <T> JoinHandle<R> spawnNow(Call<R> call, T input, ScopeCalls<R>.Batch<T> batch) {
-        Handle<R> handle = spawning.apply(call, limit);
+        Handle<R> handle = spawning.spawn(call, limit, rate);
         batch.add(input, handle);
         return handle;
     }
@@ -238,6 +240,16 @@ public final class Scope<R> implements JoinScope<R> {
             throw new IllegalStateException("the deadline of a scope must be set before its first call, was " + time);
         }
         limit = limit.orSooner(TimeLimit.of(time));
+        return this;
+    }
+
+    @Override
+    public JoinScope<R> rate(int starts, Duration period) {
+        if (rate != null || calls.counts().spawned() > 0) {
+            throw new IllegalStateException(
+                    "the rate of a scope must be set once, before its first call, was " + starts + " in " + period);
+        }
+        rate = new StartRate(starts, period, System.nanoTime());
         return this;
     }
 

@@ -75,6 +75,12 @@ public final class SpawnExtras {
 
     public volatile SpreadCounts.@Nullable Ticket ticket;
 
+    /// The rate of the call's scope.
+    public @Nullable StartRate rate;
+
+    /// The last attempt that the rate has let through.
+    public volatile int ratedAttempt;
+
     // ---- earlier attempts
 
     /// The number of the current attempt, from 1.
@@ -233,7 +239,11 @@ public final class SpawnExtras {
         if (!pending) {
             return Optional.empty();
         }
-        if (lacksWorker instanceof Failure why) {
+        if (rate != null && ratedAttempt == 0) {
+            return Optional.of("it waits for the rate of its scope");
+        }
+        @Nullable Failure why = lacksWorker;
+        if (why != null) {
             return Optional.of("it waits for a worker while its retry policy has time left; " + why.message());
         }
         return Optional.of(

@@ -1,0 +1,114 @@
+package dev.hypha.core.internal.caller;
+
+import dev.hypha.core.internal.support.TimeLimit;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/// Decides when the attempts of a scope may be placed, so that at most so many start in any period. It has no
+/// clock or thread. Thread safe.
+///
+/// An attempt takes a permit, which returns one period after its start. So attempts that have waited for a node, or
+/// in its queue, cannot exceed the rate when they start together.
+public final class StartRate {
+    private static final long TURN_NANOS_MIN = 1_000_000;
+    private static final long TURN_NANOS_MAX = 20_000_000;
+    private static final int TURNS_PER_PERIOD = 100;
+
+    /// One attempt of a call.
+    public interface Attempt {
+        boolean isOver();
+
+        boolean waitsToStart();
+
+        /// Places it, without blocking.
+        void place();
+    }
+
+    private static final class Permit {
+        final Attempt attempt;
+        long startNanos;
+
+        Permit(Attempt attempt, long startNanos) {
+            this.attempt = attempt;
+            this.startNanos = startNanos;
+        }
+    }
+
+    private final int starts;
+    private final long periodNanos;
+    private final Queue<Attempt> waiting = new ArrayDeque<>();
+    private final List<Permit> open = new ArrayList<>();
+
+    /// The starts of the attempts that are over, and whose permits have not returned.
+    private final Queue<Long> ended = new PriorityQueue<>((first, second) -> Long.signum(first - second));
+
+    private long nextNanos;
+    private boolean turning;
+
+    public StartRate(int starts, Duration period, long now) {
+        if (starts < 1 || !period.isPositive()) {
+            throw new IllegalArgumentException(
+                    "the rate of a scope must be at least 1 in a positive time, was " + starts + " in " + period);
+        }
+        this.starts = starts;
+        this.periodNanos = TimeLimit.saturatedNanos(period);
+        this.nextNanos = now;
+    }
+
+    /// The time from one [#turn] to the next.
+    public long turnNanos() {
+        return Math.clamp(periodNanos / TURNS_PER_PERIOD, TURN_NANOS_MIN, TURN_NANOS_MAX);
+    }
+
+    /// Lets an attempt wait.
+    ///
+    /// @return whether the caller must begin the turns
+    public synchronized boolean add(Attempt attempt) {
+        waiting.add(attempt);
+        boolean begins = !turning;
+        turning = true;
+        return begins;
+    }
+
+    /// Places the attempts that are due.
+    ///
+    /// @return whether another turn must follow
+    public synchronized boolean turn(long now) {
+        open.removeIf(each -> leavesOpen(each, now));
+        while (!ended.isEmpty() && now - ended.element() >= periodNanos) {
+            ended.remove();
+        }
+        if (now - nextNanos > 2 * turnNanos()) {
+            nextNanos = now - 2 * turnNanos(); // a late turn catches up, but idle time is not saved for a burst
+        }
+        while (!waiting.isEmpty()) {
+            Attempt first = waiting.element();
+            if (!first.isOver()) {
+                if (now - nextNanos < 0 || open.size() + ended.size() >= starts) {
+                    break;
+                }
+                open.add(new Permit(first, now + turnNanos()));
+                nextNanos += periodNanos / starts;
+                first.place();
+            }
+            waiting.remove();
+        }
+        turning = !waiting.isEmpty() || !open.isEmpty();
+        return turning;
+    }
+
+    private boolean leavesOpen(Permit permit, long now) {
+        if (permit.attempt.isOver()) {
+            ended.add(permit.startNanos);
+            return true;
+        }
+        if (permit.attempt.waitsToStart()) {
+            permit.startNanos = now + turnNanos();
+        }
+        return now - permit.startNanos >= periodNanos;
+    }
+}
