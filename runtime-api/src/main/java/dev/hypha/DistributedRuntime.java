@@ -42,6 +42,16 @@ public interface DistributedRuntime extends AutoCloseable {
     /// @return the scope, which this thread must close
     <R> JoinScope<R> scope(int window);
 
+    /// Opens a scope whose window follows what the cluster can run, within the memory of this JVM. Its
+    /// [JoinScope#spawn] waits only for unfinished calls, and keeps any number of unread outcomes.
+    ///
+    /// @param <R> the type of the results
+    /// @return the scope, which this thread must close; its window is 64 if this is another implementation of the
+    ///     interface that does not support it
+    default <R> JoinScope<R> scope() {
+        return scope(64);
+    }
+
     /// Starts a call once on every node that its placement admits. The placement's strategy has no effect.
     ///
     /// @param <R> the type of the result

@@ -139,6 +139,11 @@ public final class ClusterRuntime implements DistributedRuntime, NodeServices.Ow
     }
 
     @Override
+    public <R> JoinScope<R> scope() {
+        return node.scope();
+    }
+
+    @Override
     public ExecutorService executor() {
         return node.executor();
     }

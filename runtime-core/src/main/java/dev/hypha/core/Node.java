@@ -12,6 +12,7 @@ import dev.hypha.Taint;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.caller.Handle;
 import dev.hypha.core.internal.caller.Scope;
+import dev.hypha.core.internal.caller.ScopeWindow;
 import dev.hypha.core.internal.caller.StartRate;
 import dev.hypha.core.internal.frames.Callers;
 import dev.hypha.core.internal.frames.FactsFrame;
@@ -252,7 +253,14 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public <R> JoinScope<R> scope(int window) {
-        return new Scope<>(this, this::spawn, window, spec.options().cancelGrace());
+        return new Scope<>(
+                this, this::spawn, ScopeWindow.fixed(window), spec.options().cancelGrace());
+    }
+
+    @Override
+    public <R> JoinScope<R> scope() {
+        return new Scope<>(
+                this, this::spawn, ScopeWindow.adaptive(), spec.options().cancelGrace());
     }
 
     @Override

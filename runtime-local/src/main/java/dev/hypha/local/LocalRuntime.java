@@ -161,6 +161,11 @@ public final class LocalRuntime implements DistributedRuntime, NodeServices.Owne
     }
 
     @Override
+    public <R> JoinScope<R> scope() {
+        return first.scope();
+    }
+
+    @Override
     public ExecutorService executor() {
         return first.executor();
     }

@@ -4,10 +4,15 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
+import dev.hypha.JoinScope;
+import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.Threads;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.testkit.internal.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +47,12 @@ class ComputingBeansTest {
         @DistributedFunction
         int twice(int number) {
             return 2 * number;
+        }
+
+        @DistributedFunction(threads = Threads.POOLED, timeLimit = "1h")
+        boolean isPooledAndLimited() {
+            return !Thread.currentThread().isVirtual()
+                    && TaskContext.current().remaining().isPresent();
         }
     }
 
@@ -92,6 +103,19 @@ class ComputingBeansTest {
             assertHas(await(indicator, Status.OUT_OF_SERVICE).toString(), "is stuck", "Spinner.spin");
             release();
             var _ = await(indicator, Status.UP);
+        });
+    }
+
+    @Test
+    void theOptionsOfFunctionsAndScopesApplyToBeans() {
+        application.run(context -> {
+            try (JoinScope<Boolean> scope =
+                    context.getBean(DistributedRuntime.class).<Boolean>scope().rate(1_000, Duration.ofSeconds(1))) {
+                for (int i = 0; i < 70; i++) {
+                    assertTrue(scope.spawn(ComputingBeansTest_SpinnerCalls.isPooledAndLimited())
+                            .join());
+                }
+            }
         });
     }
 

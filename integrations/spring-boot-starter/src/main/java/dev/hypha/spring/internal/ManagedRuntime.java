@@ -197,6 +197,11 @@ public final class ManagedRuntime implements HyphaRuntime, SmartLifecycle, NodeS
     }
 
     @Override
+    public <R> JoinScope<R> scope() {
+        return started().scope();
+    }
+
+    @Override
     public Explanation explain(Call<?> call) {
         return started().explain(call);
     }

@@ -44,7 +44,7 @@ public final class Scope<R> implements JoinScope<R> {
         Handle<R> spawn(Call<R> call, TimeLimit limit, @Nullable StartRate rate);
     }
 
-    public Scope(DistributedRuntime node, Spawner<R> spawning, int window, Duration cancelGrace) {
+    public Scope(DistributedRuntime node, Spawner<R> spawning, ScopeWindow window, Duration cancelGrace) {
         this.spawning = spawning;
         this.node = node;
         this.calls = new ScopeCalls<>(window, cancelGrace);

@@ -29,7 +29,7 @@ final class ScopeCalls<R> {
     /// For the listeners of a cancelled call, and for the way to its node and back.
     private static final Duration REPORT_SLACK = Duration.ofSeconds(2);
 
-    private final int window;
+    private final ScopeWindow window;
     private final Duration cancelGrace;
 
     /// The number of calls that have an outcome, while their functions or nested calls still run.
@@ -39,6 +39,7 @@ final class ScopeCalls<R> {
     private TimeLimit abandonment = TimeLimit.NONE;
 
     private final Set<Member<?>> running = new LinkedHashSet<>();
+    private TimeLimit step = TimeLimit.of(ScopeWindow.STEP);
     private int unread;
     private long spawned;
     private long succeeded;
@@ -46,10 +47,7 @@ final class ScopeCalls<R> {
     private boolean cancelled;
     private volatile @Nullable ProgressTeller<R> teller;
 
-    ScopeCalls(int window, Duration cancelGrace) {
-        if (window < 1) {
-            throw new IllegalArgumentException("the window of a scope must be at least 1, was " + window);
-        }
+    ScopeCalls(ScopeWindow window, Duration cancelGrace) {
         this.window = window;
         this.cancelGrace = cancelGrace;
     }
@@ -94,7 +92,7 @@ final class ScopeCalls<R> {
                     if (running == 0) {
                         throw new NoSuchElementException("no call of the scope is unfinished or unread");
                     }
-                    waitHere(TimeLimit.NONE);
+                    waitHere(wantsRoom ? untilNextStep() : TimeLimit.NONE);
                 }
             }
         }
@@ -202,22 +200,35 @@ final class ScopeCalls<R> {
     ///
     /// @return false if the scope is cancelled
     synchronized boolean awaitRoom() throws InterruptedException {
-        while (!cancelled && isFull()) {
+        // A program cannot know how many unread outcomes fit into an adaptive window.
+        while (!cancelled && isFull(running.size() + (window.isAdaptive() ? 0 : unread))) {
             if (running.isEmpty()) {
-                throw new IllegalStateException("the scope's window of " + window
+                throw new IllegalStateException("the scope's window of " + window.size()
                         + " is full of unread outcomes; read them by next(), or open it with a larger window");
             }
-            waitHere(TimeLimit.NONE);
+            waitHere(untilNextStep());
         }
         return !cancelled;
     }
 
-    private boolean isFull() {
-        return running.size() + unread >= window;
+    private boolean isFull(int held) {
+        if (window.isAdaptive() && step.isOver()) {
+            step = TimeLimit.of(ScopeWindow.STEP);
+            window.adapt(
+                    (int) running.stream()
+                            .filter(each -> !each.handle.waitsToStart())
+                            .count(),
+                    succeeded + failed);
+        }
+        return window.isFull(held);
+    }
+
+    private TimeLimit untilNextStep() {
+        return window.isAdaptive() && !cancelled ? step : TimeLimit.NONE;
     }
 
     synchronized boolean hasRoom() {
-        return !cancelled && !isFull();
+        return !cancelled && !isFull(running.size() + unread);
     }
 
     synchronized boolean isCancelled() {

@@ -1,0 +1,79 @@
+package dev.hypha.core.internal.caller;
+
+import dev.hypha.core.internal.bridge.Heap;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// How many calls a scope may hold. An adaptive window keeps about as many calls waiting as have started, so that
+/// nodes always find more when they can run more. Guarded by its [ScopeCalls].
+public final class ScopeWindow {
+    /// Longer than a node takes to report that a call waits.
+    static final Duration STEP = Duration.ofMillis(50);
+
+    private static final int SPARE = 8;
+    private static final int SIZE_MIN = 2;
+    private static final int SIZE_MAX = 65_536;
+
+    /// Null for a fixed window.
+    private final @Nullable BooleanSupplier memoryIsShort;
+
+    private int size;
+    private int peak = SIZE_MIN;
+    private long endedBefore;
+
+    private ScopeWindow(int size, @Nullable BooleanSupplier memoryIsShort) {
+        this.size = size;
+        this.memoryIsShort = memoryIsShort;
+    }
+
+    public static ScopeWindow fixed(int size) {
+        if (size < 1) {
+            throw new IllegalArgumentException("the window of a scope must be at least 1, was " + size);
+        }
+        return new ScopeWindow(size, null);
+    }
+
+    /// A window that stops growing when a third of the heap that is free now is taken.
+    public static ScopeWindow adaptive() {
+        long used = Heap.oldBytes();
+        long mark = used + (Runtime.getRuntime().maxMemory() - used) / 3;
+        return adaptive(() -> Heap.oldBytes() > mark);
+    }
+
+    static ScopeWindow adaptive(BooleanSupplier memoryIsShort) {
+        return new ScopeWindow(SPARE, memoryIsShort);
+    }
+
+    boolean isAdaptive() {
+        return memoryIsShort != null;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /// Whether a scope that holds so many calls must wait. Each new peak needs free memory. The window does not
+    /// shrink for memory, because that may be taken by garbage, or by something else.
+    boolean isFull(int held) {
+        if (held >= size) {
+            return true;
+        }
+        if (memoryIsShort != null && held >= peak) {
+            if (memoryIsShort.getAsBoolean()) {
+                return true;
+            }
+            peak = held + 1;
+        }
+        return false;
+    }
+
+    /// Takes one step. Short calls need a longer queue, so those that have ended in the step count too.
+    ///
+    /// @param started the unfinished calls that are not known to wait
+    /// @param ended all calls of the scope that have ended
+    void adapt(int started, long ended) {
+        size = Math.clamp(2L * started + (ended - endedBefore) + SPARE, SPARE, Math.min(2 * size, SIZE_MAX));
+        endedBefore = ended;
+    }
+}
