@@ -25,9 +25,12 @@ final class FieldValues {
     /// Has the version of the form, and is followed by the codec's bytes in Base64.
     private static final String ENCODED = NOT_SENT + "2:";
 
-    private static final int BYTES_MAX = 256 * 1024;
+    /// As for a message: every failure carries its fields, and its handle keeps them, whether or not anybody asks.
+    private static final int BYTES_MAX = 64 * 1024;
     private static final int FIRST_BYTES = 256;
     private static final int REASON_CHARS_MAX = 1_000;
+    private static final String TOO_LARGE = WITH_REASON
+            + "it is nested too deeply, or all fields together have more than " + BYTES_MAX + " bytes; shorten it";
 
     private final Map<String, String> byPath;
     private final FieldTexts texts;
@@ -55,19 +58,22 @@ final class FieldValues {
         } catch (Exception | LinkageError | StackOverflowError e) {
             // Only the refusal of a type is known to quote no value.
             String reason = String.valueOf(e.getMessage());
-            boolean ofType = e instanceof WireException && reason.startsWith("HYP-WIRE-002");
-            byPath.put(path, ofType ? WITH_REASON + ThrowableCopy.cut(reason, REASON_CHARS_MAX) : NOT_SENT);
+            if (e instanceof WireException && reason.startsWith("HYP-WIRE-002")) {
+                byPath.put(path, WITH_REASON + ThrowableCopy.cut(reason, REASON_CHARS_MAX));
+            } else {
+                byPath.put(path, reason.startsWith("HYP-WIRE-003") ? TOO_LARGE : NOT_SENT);
+            }
         }
     }
 
     /// Writes as for a store, because a durable call further up may let the failure pass.
     private String encode(Object value, ValueCodec values) {
+        values.check(value, bytesLeft);
         WireWriter out = new WireWriter(values.forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
         ScopedValue.where(SharedValues.STORING, true).run(() -> out.writeValue(value));
         ByteBuffer bytes = out.buffer().flip();
         if (bytes.remaining() > bytesLeft) {
-            return WITH_REASON + "it has " + bytes.remaining() + " bytes, and all fields together may have " + BYTES_MAX
-                    + "; shorten it";
+            return TOO_LARGE;
         }
         bytesLeft -= bytes.remaining();
         return ENCODED + StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(bytes));

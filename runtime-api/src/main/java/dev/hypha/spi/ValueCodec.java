@@ -60,6 +60,14 @@ public interface ValueCodec {
         return true;
     }
 
+    /// Refuses early what [#write] would refuse, or what is certainly too large. For values that nobody has chosen to
+    /// send, where a refusal is usual and must be cheap. A value that passes may still be refused, or be larger.
+    ///
+    /// @param value any object
+    /// @param bytesMax the size from which it is too large; it also limits the work of this method
+    /// @throws WireException if a type within is not catalogued, or a limit is exceeded
+    default void check(Object value, int bytesMax) {}
+
     /// Does that preparation for a type now, for writing and for reading.
     ///
     /// @param declared the type of a parameter or a result

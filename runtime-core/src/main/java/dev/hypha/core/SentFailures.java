@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import dev.hypha.Failure;
+import dev.hypha.core.internal.frames.ThrownFields;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ final class SentFailures {
 
     synchronized void add(RemoteExecution call, Failure why) {
         forgetOld();
-        sent.addLast(new Sent(call, why, System.nanoTime()));
+        sent.addLast(new Sent(call, ThrownFields.without(why), System.nanoTime()));
     }
 
     /// Logs the recent failures, because the connection has ended.

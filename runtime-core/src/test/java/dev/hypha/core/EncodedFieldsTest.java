@@ -4,6 +4,7 @@ import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
@@ -12,14 +13,23 @@ import dev.hypha.ThrowableData;
 import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
+import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.callee.KeyMemory;
+import dev.hypha.core.internal.inspection.MeasuredCodec;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The fields of an exception that need the codec of arguments.
@@ -30,7 +40,10 @@ class EncodedFieldsTest {
     sealed interface Code {}
 
     enum Codes implements Code {
-        SOLD_OUT
+        SOLD_OUT;
+
+        /// Does not travel, and so needs no catalogue.
+        final Unlisted hint = new Unlisted("");
     }
 
     record Line(String article, int count) {}
@@ -91,10 +104,10 @@ class EncodedFieldsTest {
 
     @Test
     void theLimitHoldsForAllFieldsTogether() {
-        Refusal large = new Refusal(new byte[200_000]);
-        large.body = new byte[200_000];
+        Refusal large = new Refusal(new byte[40_000]);
+        large.body = new byte[40_000];
 
-        assertHas(problem(sent(large)), "HYP-CALL-020", "Refusal.body was not sent", "262144");
+        assertHas(problem(sent(large)), "HYP-CALL-020", "Refusal.body was not sent", "65536");
     }
 
     @Test
@@ -103,6 +116,67 @@ class EncodedFieldsTest {
 
         assertHas(problem, "Refusal.details was not sent", "Unlisted", "@WireType");
         assertFalse(problem.contains("hunter2"), problem);
+    }
+
+    @Test
+    void aFieldThatCannotTravelNeverReachesTheWriter() {
+        List<Object> written = new ArrayList<>();
+        ValueCodec watched = new ValueCodec() {
+            @Override
+            public void check(Object value, int bytesMax) {
+                new MeasuredCodec(CODEC.renewing()).check(value, bytesMax);
+            }
+
+            @Override
+            public void write(Object value, WireWriter out) {
+                written.add(value.getClass());
+            }
+
+            @Override
+            public Object read(WireReader in) {
+                return CODEC.read(in);
+            }
+
+            @Override
+            public Object copy(Object value) {
+                return CODEC.copy(value);
+            }
+        };
+        for (Object detail : List.of(
+                new byte[70_000],
+                ByteBuffer.allocate(70_000),
+                Collections.nCopies(Integer.MAX_VALUE, 1),
+                Collections.nCopies(100, new Line("x".repeat(1_000), 1)),
+                new Unlisted(""),
+                new IOException(),
+                Path.of("x"))) {
+            written.clear();
+
+            assertHas(
+                    ThrowableData.encoded(new Refusal(detail), watched).fields().get("Refusal.details"), "! ");
+            assertEquals(List.of(Codes.class), written);
+        }
+    }
+
+    @Test
+    void theOldestKeysLoseTheirFieldsButKeepTheirFailures() {
+        KeyMemory memory = new KeyMemory(100_000);
+        Failure failure = failed(sent(new Refusal(new byte[30_000]))).failure();
+        List<KeyMemory.Key> keys =
+                Stream.of("a", "b", "c").map(text -> new KeyMemory.Key(1, text)).toList();
+        keys.forEach(key -> memory.put(key, KeyMemory.failure(failure, 1)));
+
+        List<Boolean> hasFields = new ArrayList<>();
+        for (KeyMemory.Key key : keys) {
+            Failure kept = assertThrows(
+                            CallRefusedException.class,
+                            () -> memory.get(key)
+                                    .read(OwnExceptionsTestCalls.any().function(), CODEC, new NodeId("n")))
+                    .failure();
+            assertEquals(failure, kept);
+            hasFields.add(!((Failure.Threw) kept).thrown().fields().isEmpty());
+        }
+        assertEquals(List.of(false, true, true), hasFields);
     }
 
     @Test

@@ -159,6 +159,11 @@ public final class ForyCodec implements ValueCodec {
     }
 
     @Override
+    public void check(Object value, int bytesMax) {
+        new Survey(types, standIns, limits).check(value, bytesMax);
+    }
+
+    @Override
     public void prepare(Type declared) {
         generateCode(types.applicationTypes().stream()
                 .filter(type -> TypeAnalysis.names(declared, type))

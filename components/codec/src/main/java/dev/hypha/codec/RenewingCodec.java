@@ -61,6 +61,11 @@ final class RenewingCodec implements ValueCodec {
     }
 
     @Override
+    public void check(Object value, int bytesMax) {
+        current.check(value, bytesMax);
+    }
+
+    @Override
     public void prepare(Type declared) {
         current.prepare(declared);
     }

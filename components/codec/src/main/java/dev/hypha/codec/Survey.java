@@ -1,8 +1,11 @@
 package dev.hypha.codec;
 
 import dev.hypha.spi.WireException;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -20,10 +23,16 @@ final class Survey {
     private final TypeTable types;
     private final StandIns standIns;
     private final int depthMax;
+    private final WireErrors refusals;
     private boolean learned;
+    private long bytesMax = Long.MAX_VALUE;
+
+    /// The least size of what was searched so far.
+    private long bytes;
 
     Survey(TypeTable types, StandIns standIns, CodecLimits limits) {
         this.types = types;
+        this.refusals = new WireErrors(limits);
         this.standIns = standIns;
         this.depthMax = limits.depthMax();
     }
@@ -37,9 +46,41 @@ final class Survey {
         return learned;
     }
 
+    /// Searches a value before it is written, and gives up as soon as it is too large.
+    void check(Object value, int limit) {
+        bytesMax = limit;
+        look(value, value.getClass().getSimpleName(), 0);
+    }
+
+    private void count(long more) {
+        bytes += more;
+        if (bytes > bytesMax) {
+            throw WireErrors.limit("a value", bytes, "bytesMax", bytesMax);
+        }
+    }
+
+    /// The least size of a value without the values in it, of which each takes a byte.
+    private static long ownBytes(Object value) {
+        return switch (value) {
+            case CharSequence text -> text.length();
+            case Collection<?> elements -> elements.size();
+            case Map<?, ?> map -> map.size();
+            case ByteBuffer buffer -> buffer.remaining();
+            case BitSet bits -> bits.length() / Byte.SIZE;
+            case Object array when array.getClass().isArray() -> Array.getLength(array);
+            case Object message
+            when ProtobufForm.isMessage(message.getClass()) ->
+                (Integer) LibraryMethods.call(LibraryMethods.find(message.getClass(), "getSerializedSize"), message);
+            default -> 0;
+        };
+    }
+
     private void look(@Nullable Object value, String path, int depth) {
-        if (value == null || depth > depthMax) {
+        if (value == null || types.codecs().containsKey(value.getClass())) {
             return;
+        }
+        if (depth > depthMax) {
+            throw refusals.depth();
         }
         Class<?> type = value.getClass();
         if (!types.contains(type)) {
@@ -48,6 +89,7 @@ final class Survey {
             }
             learned = true;
         }
+        count(ownBytes(value));
         switch (value) {
             case Map<?, ?> map -> {
                 if (map instanceof SortedMap<?, ?> sorted) {
@@ -73,8 +115,16 @@ final class Survey {
                 look(entry.getKey(), path + ".key", depth + 1);
                 look(entry.getValue(), path + ".value", depth + 1);
             }
+            case Iterable<?> tree
+            when types.formOf(type) instanceof JsonTreeForm form -> {
+                count(
+                        tree.iterator().hasNext() || !(form.toPlain(tree, depthMax) instanceof String text)
+                                ? 1
+                                : text.length());
+                tree.forEach(child -> look(child, path, depth + 1));
+            }
             default -> {
-                if (types.applicationTypes().contains(type) && !types.codecs().containsKey(type)) {
+                if (types.applicationTypes().contains(type) && !type.isEnum()) {
                     lookAtFields(value, path, depth);
                 }
             }
@@ -94,6 +144,7 @@ final class Survey {
                         || Modifier.isTransient(field.getModifiers())
                         || field.getType().isPrimitive();
                 if (!skipped && field.trySetAccessible()) {
+                    count(1);
                     look(get(field, value), path + '.' + field.getName(), depth + 1);
                 }
             }

@@ -1,5 +1,7 @@
 package dev.hypha.codec;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -12,6 +14,9 @@ final class Wire {
     static byte[] bytes(ValueCodec codec, Object value) {
         WireWriter out = new WireWriter(codec, ByteBuffer.allocate(16));
         out.writeValue(value);
+        if (value != null) {
+            assertDoesNotThrow(() -> codec.check(value, Integer.MAX_VALUE), "the check refuses what can be written");
+        }
         ByteBuffer written = out.buffer().flip();
         byte[] bytes = new byte[written.remaining()];
         written.get(bytes);

@@ -4,6 +4,7 @@ import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.frames.OutcomeFrame;
+import dev.hypha.core.internal.frames.ThrownFields;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +22,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Over the limit in bytes, the oldest outcomes are dropped but their keys stay, so that a repeated call fails instead
 /// of running again. Results are kept encoded: only so is their size known.
+///
+/// The fields of exceptions have the same limit for themselves. Over it, the oldest failures lose only their fields.
 public final class KeyMemory {
     public static final int KEYS_MAX = 10_000;
     /// Smaller outcomes are never dropped, as that would free little.
     private static final int SMALL_BYTES_MAX = 256;
 
     private static final int FRAME_BYTES = 64;
+    private static final int FIELD_BYTES = 96;
 
     private final long bytesMax;
     /// The least recently used come first, here and in [#large].
@@ -33,6 +38,11 @@ public final class KeyMemory {
 
     private final SequencedSet<Key> large = new LinkedHashSet<>();
     private long bytes;
+
+    /// The sizes of the fields of failures, the least recently used first.
+    private final SequencedMap<Key, Long> withFields = new LinkedHashMap<>();
+
+    private long fieldBytes;
 
     public record Key(long functionId, String text) {}
 
@@ -139,6 +149,9 @@ public final class KeyMemory {
     public void put(Key key, Remembered outcome) {
         remove(key);
         outcomes.put(key, outcome);
+        if (outcome instanceof Failed failed && failed.failure instanceof Failure.Threw threw) {
+            addFields(key, fieldBytesOf(threw.thrown()));
+        }
         if (outcome.bytes() > SMALL_BYTES_MAX) {
             large.add(key);
             bytes += outcome.bytes();
@@ -154,7 +167,37 @@ public final class KeyMemory {
         }
     }
 
+    private static long fieldBytesOf(ThrowableData thrown) {
+        return thrown.fields().entrySet().stream()
+                        .mapToLong(each -> (long) FIELD_BYTES
+                                + each.getKey().length()
+                                + each.getValue().length())
+                        .sum()
+                + thrown.cause().map(KeyMemory::fieldBytesOf).orElse(0L)
+                + thrown.suppressed().stream()
+                        .mapToLong(KeyMemory::fieldBytesOf)
+                        .sum();
+    }
+
+    private void addFields(Key key, long size) {
+        withFields.put(key, size);
+        fieldBytes += size;
+        while (fieldBytes > bytesMax) {
+            Key oldest = withFields.sequencedKeySet().getFirst();
+            forgetFields(oldest);
+            if (outcomes.get(oldest) instanceof Failed failed) {
+                outcomes.put(
+                        oldest, new Failed(ThrownFields.without(failed.failure), failed.bytes, failed.failedAttempt));
+            }
+        }
+    }
+
+    private void forgetFields(Key key) {
+        fieldBytes -= Objects.requireNonNullElse(withFields.remove(key), 0L);
+    }
+
     private void remove(Key key) {
+        forgetFields(key);
         @Nullable Remembered removed = outcomes.remove(key);
         if (removed != null && large.remove(key)) {
             bytes -= removed.bytes();

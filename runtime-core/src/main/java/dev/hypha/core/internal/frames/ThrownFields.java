@@ -33,6 +33,23 @@ public final class ThrownFields {
                 : failure;
     }
 
+    /// Removes the fields from a failure that is kept for long.
+    public static Failure without(Failure failure) {
+        return failure instanceof Failure.Threw(var thrown, var node)
+                ? new Failure.Threw(without(thrown), node)
+                : failure;
+    }
+
+    private static ThrowableData without(ThrowableData thrown) {
+        return new ThrowableData(
+                        thrown.type(),
+                        thrown.message(),
+                        thrown.frames(),
+                        thrown.cause().map(ThrownFields::without),
+                        thrown.suppressed().stream().map(ThrownFields::without).toList())
+                .withFields(Map.of());
+    }
+
     private static boolean hasAny(ThrowableData thrown) {
         return !thrown.fields().isEmpty()
                 || thrown.cause().filter(ThrownFields::hasAny).isPresent();

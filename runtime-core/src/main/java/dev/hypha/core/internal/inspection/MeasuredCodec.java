@@ -92,6 +92,11 @@ public final class MeasuredCodec implements ValueCodec {
     }
 
     @Override
+    public void check(Object value, int bytesMax) {
+        codec.check(value, bytesMax);
+    }
+
+    @Override
     public void prepare(Type declared) {
         codec.prepare(declared);
     }

@@ -1,12 +1,12 @@
 package dev.hypha.simulation.scenario;
 
-import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.simulation.standins.Buffers;
 import dev.hypha.testkit.internal.mix.CallEvent;
 import dev.hypha.testkit.internal.mix.Checker;
+import dev.hypha.testkit.internal.mix.Circumstances;
 import dev.hypha.testkit.internal.mix.Feature;
 import dev.hypha.testkit.internal.mix.Invariant;
 import dev.hypha.testkit.internal.mix.Mix;

@@ -1,6 +1,5 @@
 package dev.hypha.simulation.scenario;
 
-import java.util.Set;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
 import dev.hypha.testkit.internal.mix.CallEvent;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Checks the invariants that need exact times, which only a simulation has.
