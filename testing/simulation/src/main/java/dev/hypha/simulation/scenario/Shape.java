@@ -30,7 +30,7 @@ record Shape(
         return new Shape(
                 random.nextInt(1, 4),
                 random.nextInt(8) == 0,
-                random.nextInt(6) == 0 ? random.nextInt(1, 4) : AMPLE,
+                random.nextInt(6) == 0 ? random.nextInt(4) : AMPLE,
                 random.nextInt(12) == 0 ? 400_000 : AMPLE,
                 random.nextBoolean() ? 64 << 10 : 16 << 20,
                 1 << random.nextInt(12, 22),

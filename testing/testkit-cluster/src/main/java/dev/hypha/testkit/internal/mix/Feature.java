@@ -40,8 +40,8 @@ public enum Feature {
     SCOPES(4),
     /// Its argument has up to 120 KB.
     LARGE_ARGUMENTS(6),
-    /// Its result has up to 600 KB.
-    LARGE_RESULTS(2),
+    /// Its result has up to 2 MB.
+    LARGE_RESULTS(6),
     /// Its caller overwrites the argument after `spawn`.
     CHANGED_ARGUMENTS(2);
 

@@ -22,10 +22,10 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
     /// Features that fill a node or a connection, but only together, and only if few others end calls early.
     private static final List<Set<Feature>> JAMS = List.of(
             EnumSet.of(Feature.LONG, Feature.RESOURCES, Feature.LARGE_ARGUMENTS),
-            EnumSet.of(Feature.LONG, Feature.PROCESSORS, Feature.SLEEPING),
+            EnumSet.of(Feature.LONG, Feature.COMPUTING),
             EnumSet.of(Feature.LARGE_RESULTS, Feature.DEADLINES, Feature.SLEEPING));
 
-    /// In most calls, these would make a seed take too long.
+    /// In most calls, these would make a seed take too long. A call that is CPU-bound is never long.
     private static final Set<Feature> NEVER_STRESSED = EnumSet.of(Feature.NESTED, Feature.LONG, Feature.STUBBORN);
 
     /// Draws the features.
@@ -37,7 +37,9 @@ public record Mix(long seed, Set<Feature> used, Set<Feature> stressed) {
         for (Feature each : Feature.values()) {
             if (jam.contains(each) || random.nextInt(jam.isEmpty() ? 100 : 250) < each.percentOfMixes()) {
                 used.add(each);
-                if ((jam.contains(each) || random.nextInt(4) == 0) && !NEVER_STRESSED.contains(each)) {
+                if (NEVER_STRESSED.contains(each)
+                        ? each == Feature.LONG && jam.contains(Feature.COMPUTING)
+                        : jam.contains(each) || random.nextInt(4) == 0) {
                     stressed.add(each);
                 }
             }

@@ -58,9 +58,7 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         if (drawn.contains(NESTED) || drawn.contains(CHANNELS)) { // it would hold what its children wait for
             drawn.removeAll(EnumSet.of(RESOURCES, PROCESSORS));
         }
-        if (drawn.contains(PROCESSORS) && mix.stressed().contains(PROCESSORS)) { // else no processor would ever be free
-            drawn.remove(LONG);
-        }
+
         if (drawn.contains(DETACHED)) {
             drawn.removeAll(EnumSet.of(CANCELS, SCOPES));
         }
@@ -100,6 +98,9 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     }
 
     Duration work() {
+        if (has(COMPUTING) && number("noticed", 2) == 0) { // nodes do not queue functions that compute for less
+            return Duration.ofMillis(20 + number("work", 44));
+        }
         return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
     }
 
@@ -117,7 +118,7 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     }
 
     byte[] result() {
-        return bytes("result", has(LARGE_RESULTS) ? 600_000 : 16);
+        return bytes("result", !has(LARGE_RESULTS) ? 16 : number("huge result", 3) == 0 ? 2_000_000 : 200_000);
     }
 
     byte[] channelContent() {
