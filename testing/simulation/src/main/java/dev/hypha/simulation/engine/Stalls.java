@@ -16,6 +16,9 @@ public final class Stalls {
     /// What all stalls of a seed take at most, so that a wait of a second is never their fault.
     private static final long BUDGET_NANOS = Duration.ofMillis(450).toNanos();
 
+    /// Without any switch, a thread that spins would hang the simulation instead of failing its seed.
+    private static final int ONE_CALM_SWITCH_IN = 512;
+
     private static final int STALLS_PER_POINT = 3;
     private static final int STALLS_PER_BUDGET_MIN = 7;
 
@@ -58,13 +61,11 @@ public final class Stalls {
             point.stallsLeft = random.nextInt(slowClass ? 6 : oneSlowPointIn) == 0 ? STALLS_PER_POINT : 0;
             points.put(place, point);
         }
-        if (!enabled) {
-            return;
-        }
-        if (point.stallsLeft > 0 && random.nextBoolean()) {
+
+        if (enabled && point.stallsLeft > 0 && random.nextBoolean()) {
             point.stallsLeft--;
             stall();
-        } else if (random.nextInt(oneSwitchIn) == 0) {
+        } else if (random.nextInt(enabled ? oneSwitchIn : ONE_CALM_SWITCH_IN) == 0) {
             Thread.yield();
         }
     }
@@ -84,7 +85,7 @@ public final class Stalls {
         scheduler.trace().add(() -> "goes on");
     }
 
-    /// Turns stalls and switches at points on or off.
+    /// Turns stalls on or off.
     public void enable(boolean on) {
         enabled = on;
     }

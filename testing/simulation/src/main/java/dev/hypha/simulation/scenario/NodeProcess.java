@@ -44,7 +44,7 @@ final class NodeProcess {
         RandomGenerator random = Scheduler.current().random();
         NodeId id = new NodeId(name.replace("'", ""));
         Map<String, Long> resources =
-                works ? Map.of(Mix.RESOURCE, 1L, NeedResources.PROCESSORS, random.nextLong(1, 3)) : Map.of();
+                works ? Map.of(Mix.RESOURCE, 1L, NeedResources.PROCESSORS, random.nextInt(4) == 0 ? 2L : 1L) : Map.of();
         this.name = name;
         this.slots = random.nextInt(1, 4);
         this.transport = new SimulatedTransport(id.name(), network, shape.transportOptions(random));

@@ -1,5 +1,6 @@
 package dev.hypha.simulation.scenario;
 
+import dev.hypha.JoinHandle;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
@@ -12,7 +13,9 @@ import dev.hypha.testkit.internal.mix.Invariant;
 import dev.hypha.testkit.internal.mix.Mix;
 import dev.hypha.testkit.internal.mix.MixCaller;
 import dev.hypha.testkit.internal.mix.MixHost;
+import dev.hypha.testkit.internal.mix.Plan;
 import dev.hypha.testkit.internal.mix.Violation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -31,6 +34,10 @@ public final class Scenario implements Callable<Integer> {
     private final Cluster cluster;
     private int calls;
 
+    private interface Program {
+        void run() throws InterruptedException;
+    }
+
     /// Draws the mix and the cluster.
     public Scenario(long seed) {
         random = new SplittableRandom(seed).split();
@@ -48,6 +55,10 @@ public final class Scenario implements Callable<Integer> {
         MixHost.install(journal);
         cluster.startAll();
         Thread.sleep(25); // so the points of idle nodes are not new after a fault
+
+        if (mix.stressed().contains(Feature.COMPUTING)) {
+            teachComputing();
+        }
 
         scheduler.stalls().enable(true);
         List<Thread> callers = List.of(
@@ -73,13 +84,32 @@ public final class Scenario implements Callable<Integer> {
                 .count();
     }
 
+    /// Calls wait for a processor only once their node has seen their function compute.
+    private void teachComputing() throws InterruptedException {
+        NodeProcess client = cluster.up().getLast();
+        Thread teacher = start(client, () -> {
+            List<JoinHandle<?>> lessons = new ArrayList<>();
+            for (int i = 0; i < 2 * cluster.shape.workers(); i++) {
+                lessons.addAll(new MixCaller(client.node).spawn(mix.plan(Plan.LESSON + i)));
+            }
+            for (JoinHandle<?> each : lessons) {
+                var _ = each.outcome();
+            }
+        });
+        teacher.join();
+    }
+
     private Thread startCaller(NodeProcess process) {
         RandomGenerator own = random.split();
+        return start(process, () -> spawnCalls(process, own));
+    }
+
+    private Thread start(NodeProcess process, Program program) {
         return NodeProcess.within(
                 process.name,
                 () -> Thread.startVirtualThread(() -> {
                     try {
-                        spawnCalls(process, own);
+                        program.run();
                     } catch (InterruptedException e) {
                         trace.threw("a caller", e);
                     }
@@ -88,7 +118,10 @@ public final class Scenario implements Callable<Integer> {
 
     private void spawnCalls(NodeProcess process, RandomGenerator own) throws InterruptedException {
         MixCaller caller = new MixCaller(process.node);
-        int callsMin = mix.stressed().contains(Feature.LARGE_RESULTS) ? CALLS_PER_CALLER_MAX / 2 : 1; // to fill a queue
+        int callsMin =
+                mix.stressed().contains(Feature.LARGE_RESULTS) || mix.stressed().contains(Feature.LONG)
+                        ? CALLS_PER_CALLER_MAX / 2
+                        : 1; // to fill a queue
         for (int left = callsMin + own.nextInt(CALLS_PER_CALLER_MAX); left > 0; left--) {
             if (own.nextInt(4) == 0) {
                 journal.awaitChance(Mix.moment(own));

@@ -60,6 +60,7 @@ public final class SerialExecutor extends ScheduledThreadPoolExecutor {
             throw new IllegalArgumentException("only timers with 1 thread are simulated, not with " + threads);
         }
         thread = factory.newThread(this::runTasks);
+        Threads.forbidWaiting(thread);
         Threads.start(thread);
     }
 

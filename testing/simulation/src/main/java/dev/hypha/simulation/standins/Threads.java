@@ -2,10 +2,11 @@ package dev.hypha.simulation.standins;
 
 import dev.hypha.simulation.engine.Scheduler;
 import dev.hypha.simulation.engine.Trace;
-import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.testkit.internal.mix.Invariant;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
@@ -19,7 +20,13 @@ public final class Threads {
     private final Map<Thread, Thread> standIns = new IdentityHashMap<>();
     private final Map<Thread, Long> ids = new IdentityHashMap<>();
 
+    private final Set<Thread> neverWaiting = new HashSet<>();
+
     private Threads() {}
+
+    static void forbidWaiting(Thread thread) {
+        ofSeed().neverWaiting.add(thread);
+    }
 
     private static Threads ofSeed() {
         return Scheduler.current().state(Threads.class, Threads::new);
@@ -31,7 +38,7 @@ public final class Threads {
 
     /// Fails the seed if all calls of a node depend on the thread that is about to wait.
     static void checkMayWait() {
-        if (currentThread() instanceof NodeThread) {
+        if (ofSeed().neverWaiting.contains(currentThread())) {
             Scheduler.current()
                     .trace()
                     .violated(

@@ -47,8 +47,7 @@ class SchedulerTest {
     void spinningFailsTheSeed() {
         assertEquals(
                 List.of("the nodes spin"),
-                violations(() -> IntStream.range(0, 100_000)
-                        .forEach(_ -> Scheduler.current().park(1))));
+                violations(() -> IntStream.range(0, 50_000_000).forEach(_ -> Stalls.point("Loop", "Loop.spin#0"))));
     }
 
     @Test

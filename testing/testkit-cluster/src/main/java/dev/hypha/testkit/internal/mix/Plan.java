@@ -40,10 +40,16 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     /// The end of the name of a child that writes to its parent's channel.
     static final String WRITER = "writer";
 
+    /// The start of the name of a call that only computes, so that its node learns this of the function.
+    public static final String LESSON = "lesson";
+
     private static final int DEPTH_MAX = 2;
 
     /// Removes the features that do not go together.
     static Plan of(Mix mix, String name, Set<Feature> drawn) {
+        if (name.startsWith(LESSON)) {
+            return new Plan(mix, name, EnumSet.of(COMPUTING));
+        }
         if (name.endsWith(WRITER)) {
             drawn.retainAll(EnumSet.of(PRIORITIES, DEADLINES, CANCELS));
         }
@@ -98,7 +104,9 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     }
 
     Duration work() {
-        if (has(COMPUTING) && number("noticed", 2) == 0) { // nodes do not queue functions that compute for less
+        if (has(COMPUTING)
+                && (name.startsWith(LESSON)
+                        || number("noticed", 2) == 0)) { // nodes do not queue functions that compute for less
             return Duration.ofMillis(20 + number("work", 44));
         }
         return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
