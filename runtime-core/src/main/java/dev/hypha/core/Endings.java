@@ -99,9 +99,12 @@ final class Endings {
         if ((held & CalleeState.SLOT) != 0) {
             executions.gate().leave();
         }
-        if ((what & CalleeState.RESOURCES) != 0 && (call.ticket != null || call.manyFollow)) {
-            executions.processors().leave(call);
-        }
+        if ((what & CalleeState.RESOURCES) != 0) {
+executions.processors().endTurn(call);
+if (call.ticket != null || call.manyFollow) {
+executions.processors().leave(call);
+}
+}
         if ((held & CalleeState.RESOURCES) != 0) {
             executions.reservations().leave(call);
         }

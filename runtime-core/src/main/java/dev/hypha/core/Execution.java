@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.Cancellation;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
@@ -71,7 +72,7 @@ abstract class Execution
     /// The code that the call runs in.
     final Unit unit;
 
-    private final CalleeState state = new CalleeState();
+    private final CalleeState state = new CalleeState(this instanceof RemoteExecution);
     private volatile @Nullable Family family;
 
     /// When the call arrived on this node, by the node's [CoarseClock].
@@ -89,6 +90,9 @@ abstract class Execution
     /// Null for most calls, which start without asking for a processor. Written under the lock of the [Processors].
     volatile @Nullable Ticket<Execution> ticket;
 
+/// Its place within the limit of its function. Null for quick functions.
+volatile ConcurrencyLimit.@Nullable Turn turn;
+
     /// Written without a fence, which every call would pay for.
     private volatile boolean inFunction;
 
@@ -101,6 +105,7 @@ abstract class Execution
     boolean seenComputing;
     boolean seenWaiting;
     boolean sawFullHeap;
+boolean hasEndedOwnWork;
 
     Execution(NodeParts node, Unit unit) {
         this.node = node;

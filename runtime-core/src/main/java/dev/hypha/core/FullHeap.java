@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
@@ -38,8 +39,8 @@ final class FullHeap {
                 || thrown.cause().filter(FullHeap::isOrCaused).isPresent();
     }
 
-    /// @param counting lets the queue count a call that runs
-    void halve(Execution failed, ProcessorQueue<Execution> queue, Consumer<Execution> counting, long now) {
+    
+    void halve(Execution failed, ProcessorQueue<Execution> queue,  long now) {
         if (failed.sawFullHeap) {
             return; // the limits are already halved for the calls that ran with this one
         }
@@ -54,14 +55,22 @@ final class FullHeap {
         if (running.size() <= 1) {
             return; // fewer calls would not have helped
         }
-        running.forEach(counting);
+        for (Execution each : running) {
+if (each.turn == null && each.isInFunction()) {
+ConcurrencyLimit.Turn turn = queue.countRunning(each.profile(), now);
+each.turn = turn;
+if (!each.isInFunction()) { // read after the write, so that this thread or the call's ends the turn
+turn.end(now);
+}
+}
+}
         Map<FunctionProfile, List<Execution>> functions =
                 running.stream().collect(Collectors.groupingBy(Execution::profile));
         running.forEach(each -> each.sawFullHeap = true);
         Map<String, Integer> limits = new TreeMap<>();
         functions.forEach((function, calls) -> limits.put(
                 calls.getFirst().function().name(),
-                queue.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
+                queue.heapWasFull(function, calls.size(), now)));
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + WARNING_PAUSE_NANOS;
             LOG.warn(

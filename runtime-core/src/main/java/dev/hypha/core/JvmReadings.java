@@ -1,5 +1,8 @@
 package dev.hypha.core;
 
+import java.lang.management.MemoryUsage;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -35,9 +38,30 @@ final class JvmReadings {
     }
 
     /// Whether at least half of the heap is free, although garbage counts as used.
-    boolean heapHasRoom() {
+boolean heapHasRoom() {
+return usedHeap() <= Runtime.getRuntime().maxMemory() / 2;
+}
+
+long usedHeap() {
         Runtime runtime = Runtime.getRuntime();
-        return runtime.totalMemory() - runtime.freeMemory() <= runtime.maxMemory() / 2;
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    /// The bytes of the heap without its newest objects, most of which are garbage. Only their pools have no threshold.
+    long liveHeap() {
+        long bytes = 0;
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            if (pool.getType() == MemoryType.HEAP) {
+                @Nullable MemoryUsage usage = pool.isUsageThresholdSupported() && !pool.getName().contains("Young") ? pool.getUsage() : pool.getCollectionUsage();
+                bytes += usage == null ? 0 : usage.getUsed();
+            }
+        }
+        return bytes;
+    }
+
+    /// Whether a thread waits for a child process, or for its output.
+    boolean waitsForProgram(Thread thread) {
+        return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getClassName().startsWith("java.lang.Process"));
     }
 
     /// Whether a thread uses a processor, or would if it got one.

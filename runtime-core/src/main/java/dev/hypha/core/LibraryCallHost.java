@@ -78,7 +78,7 @@ final class LibraryCallHost implements CallHost {
                 resources.size() == Math.min(declared, 1) ? executions.gate().free() : 1;
         BoundFunctions.@Nullable Entry entry =
                 node.units().of(function).functions().get(function.id());
-        return entry == null ? slots : Math.min(slots, executions.processors().roomToPull(entry.profile(), declared));
+        return entry == null ? slots : Math.min(slots, executions.processors().roomToPull(entry.profile(), resources));
     }
 
     @Override

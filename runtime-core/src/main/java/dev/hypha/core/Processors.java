@@ -1,5 +1,7 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
+import java.util.Set;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
@@ -34,6 +36,8 @@ final class Processors {
     private final ComputingSearch search;
     private final StuckWatch stuck;
     private final FullHeap heap;
+private final LimitReadings readings;
+private volatile boolean slowStart = true;
 
     private boolean isSampleScheduled;
     private boolean closed;
@@ -44,8 +48,9 @@ final class Processors {
         this.node = node;
         int set = declaredIn(resources);
         this.count = set > 0 ? set : Runtime.getRuntime().availableProcessors();
-        this.effects = new ProcessorEffects(node);
-        this.queue = new ProcessorQueue<>(count, effects);
+        this.readings = new LimitReadings(node, count);
+this.effects = new ProcessorEffects(node);
+        this.queue = new ProcessorQueue<>(count, effects, readings);
         this.search = new ComputingSearch(node);
         this.stuck = new StuckWatch(node, count);
         this.heap = new FullHeap(node);
@@ -95,16 +100,20 @@ final class Processors {
     /// @return false if the call waits, and is started again later
     /// @throws CallRefusedException if it does not want to wait
     boolean admits(Execution call) {
-        if (call.ticket != null || call.ungated || call.isStopping()) {
-            return true;
-        }
-        FunctionProfile function = call.profile();
-        if (!function.isLimited() && call.declaredProcessors() == 0) {
-            function.countCall();
-            return true;
-        }
-        Request request = new Request(call, new Ticket<>(call, function, call.terms()));
-        change(request);
+        if (call.ungated || call.isStopping()) {
+return true;
+}
+FunctionProfile function = call.profile();
+if (call.ticket != null) {
+takeTurn(call, function);
+return true;
+}
+if (!function.computes() && call.declaredProcessors() == 0 && (!function.limit().applies() || tryTurn(call, function))) {
+function.countCall();
+return true;
+}
+Request request = new Request(call, newTicket(call, function));
+change(request);
         if (request.lendsSlot) {
             node.executions().gate().leave();
         }
@@ -114,8 +123,58 @@ final class Processors {
         if (request.entry == Gate.Entry.WAIT) {
             node.executions().admission().checkWaiting(call);
         }
-        return request.entry == Gate.Entry.RUN;
+        if (request.entry == Gate.Entry.RUN) {
+takeTurn(call, function);
+}
+return request.entry == Gate.Entry.RUN;
     }
+
+private static boolean tryTurn(Execution call, FunctionProfile function) {
+call.turn = function.tryTurn(System.nanoTime());
+return call.turn != null;
+}
+
+private Ticket<Execution> newTicket(Execution call, FunctionProfile function) {
+Ticket<Execution> ticket = new Ticket<>(call, function, call.terms());
+if (passLimit(call.demands().resources())) {
+ticket.passLimit();
+} else if (call.deadlineNanos() != 0) {
+ticket.dueAt(call.deadlineNanos(), System.nanoTime());
+}
+return ticket;
+}
+
+/// A program that declares what its calls need has said how many may run.
+private boolean passLimit(Map<String, Long> resources) {
+return !slowStart || !resources.isEmpty();
+}
+
+/// Sets whether the limits of functions hold before the heap was full.
+void slowStart(boolean enabled) {
+slowStart = enabled;
+}
+
+/// Moves the turn from the ticket to the call. If that was all it had asked for, it runs without the ticket.
+private void takeTurn(Execution call, FunctionProfile function) {
+if (call.ticket instanceof Ticket<Execution> ticket && ticket.takeTurn() instanceof ConcurrencyLimit.Turn turn) {
+call.turn = turn;
+if (!function.computes() && call.declaredProcessors() == 0) {
+function.countCall();
+leave(call);
+}
+}
+}
+
+/// Passes the turn of a call on, because its function has ended or waits for other calls.
+void endTurn(Execution call) {
+if (call.turn instanceof ConcurrencyLimit.Turn turn) {
+call.turn = null;
+turn.end(System.nanoTime());
+if (call.profile().hasWaiting() && (call.ticket == null || call.isInFunction())) { // else its processor follows
+advance();
+}
+}
+}
 
     /// The request of a call for a processor, and its result.
     private final class Request implements LongConsumer {
@@ -203,8 +262,12 @@ final class Processors {
     void leave(Execution call) {
         synchronized (this) {
             drop(call, System.nanoTime()); // needs no memory, unlike the rest
-        }
-        try {
+}
+advance();
+}
+
+private void advance() {
+try {
             change(_ -> {});
         } catch (OutOfMemoryError e) {
             // the next tick starts the next call
@@ -221,6 +284,7 @@ final class Processors {
 
     /// Keeps counting a call whose function has not stopped.
     void abandoned(Execution call) {
+endTurn(call);
         change(now -> {
             watch(call, now, now);
             @Nullable Ticket<Execution> ticket = call.ticket;
@@ -255,7 +319,7 @@ final class Processors {
 
     /// Lowers the number of calls that run at once, because one has found the heap full.
     void heapWasFull(Execution failed) {
-        change(now -> heap.halve(failed, queue, each -> watch(each, now, now), now));
+        change(now -> heap.halve(failed, queue, now));
     }
 
     void forget(CalleeSession closedSession) {
@@ -279,13 +343,18 @@ final class Processors {
             found.teach(queue);
             found.toWatch().forEach(each -> watch(each, now - found.nanos(), now));
             queue.sample(Sampling::activity, now);
-            queue.raiseHeapLimits(JvmReadings.OF_THIS_JVM.heapHasRoom(), now);
+            queue.adjustLimits(now);
         });
-        stuck.look(abandonedNow());
+        readings.refresh(mayGrow());
+stuck.look(abandonedNow());
         lateToBegin().forEach(node.executions().admission()::requeue);
     }
 
-    private synchronized List<Execution> lateToBegin() {
+    private synchronized Set<FunctionProfile> mayGrow() {
+return queue.mayGrow();
+}
+
+private synchronized List<Execution> lateToBegin() {
         return queue.lateToBegin(System.nanoTime());
     }
 
@@ -339,18 +408,15 @@ final class Processors {
         return stuck.isStuck();
     }
 
-    /// How many calls of its function may run since the heap was full, if a call waits for that reason.
-    synchronized OptionalInt heapLimit(Execution call) {
-        return call.state().waitsFor(Wait.PROCESSOR) ? queue.reachedHeapLimit(call.profile()) : OptionalInt.empty();
-    }
 
     /// How many stored calls of a function the node should start now.
-    int roomToPull(FunctionProfile function, int declared) {
-        if (!function.isLimited() && declared == 0) {
+    int roomToPull(FunctionProfile function, Map<String, Long> resources) {
+int declared = declaredIn(resources);
+if (!function.computes() && !function.limit().applies() && declared == 0) {
             return Integer.MAX_VALUE;
         }
         synchronized (this) {
-            return queue.roomToPull(function, declared, System.nanoTime());
+            return queue.roomToPull(function, declared, passLimit(resources), System.nanoTime());
         }
     }
 }

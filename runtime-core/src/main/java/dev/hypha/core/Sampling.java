@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.Activity;
 import dev.hypha.core.internal.scheduling.Ticket;
 import java.util.Optional;
@@ -8,24 +9,41 @@ import org.jspecify.annotations.Nullable;
 
 /// What the [Processors] of a node can see of a call: whether its function runs, and whether it computes.
 final class Sampling {
-    private Sampling() {}
+    /// A function that was quick gets its limit back after a call of this length.
+private static final long SLOW_MILLIS = 100;
+
+private Sampling() {}
 
     /// Called when the arguments are decoded. That is slow the first time, and says nothing about the function.
     static void entersFunction(Execution call) {
         if (call.ticket instanceof Ticket<Execution> held) {
             held.begins(System.nanoTime());
         }
-        call.inFunction(true);
+        if (call.turn instanceof ConcurrencyLimit.Turn turn) {
+turn.begin(System.nanoTime());
+}
+call.inFunction(true);
     }
 
     static void leavesFunction(Execution call) {
         call.inFunction(false);
+endsOwnWork(call);
         if (call.ticket != null) { // before the outcome, which may bring the next call
             call.manyFollow = call.node.executions().processors().ended(call);
         }
     }
 
-    static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
+    /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
+static void endsOwnWork(Execution call) {
+if (call.turn != null) {
+call.node.executions().processors().endTurn(call);
+} else if (!call.ungated && !call.hasEndedOwnWork && call.runMillis() >= SLOW_MILLIS && !call.profile().isBackground()) {
+call.profile().limit().applyAgain();
+}
+call.hasEndedOwnWork = true;
+}
+
+static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
         Runnable uncount = call.node.executions().processors().countDelegation(call.profile());
         call.family().worker = worker;
         return () -> {

@@ -1,5 +1,7 @@
 package dev.hypha.core;
 
+import java.util.Optional;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.callee.Reservations;
 import dev.hypha.spi.MemorySizes;
@@ -58,10 +60,9 @@ final class Waiting {
 
     private static String processor(Execution execution) {
         Processors processors = execution.node.executions().processors();
-        OptionalInt limit = processors.heapLimit(execution);
-        if (limit.isPresent()) {
-            return "it waits for memory: the heap was full, so the node runs at most " + calls(limit.getAsInt())
-                    + " of this function at once (HYP-RUN-015)";
+        Optional<ConcurrencyLimit.Reached> limit = execution.profile().limit().reached();
+if (limit.isPresent()) {
+return "it waits for other calls of its function, of which the node runs " + limit.get().calls() + " at once: " + limit.get().reason();
         }
         int abandoned = processors.abandoned().size();
         long workMillis = processors.waitingWork().toMillis();

@@ -147,7 +147,7 @@ class ComputingCallsTest {
                         .functions()
                         .get(ComputingCallsTestCalls.FIRST.id())
                         .profile()
-                        .isLimited());
+                        .computes());
     }
 
     /// Spawns ten calls with one array, as a loop does that reuses its buffer.
@@ -240,7 +240,7 @@ class ComputingCallsTest {
                 node.spawn(ComputingCallsTestCalls.loads(true)).outcome());
         JoinHandle<Void> next = node.spawn(call);
         Await.until(() -> processors(node).waitingCalls().stream()
-                .anyMatch(each -> processors(node).heapLimit(each).isPresent()));
+                .anyMatch(each -> Waiting.describe(each).contains("HYP-RUN-015")));
         HELD_NODES.clear();
         next.join();
     }

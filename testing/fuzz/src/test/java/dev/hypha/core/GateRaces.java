@@ -21,8 +21,8 @@ public final class GateRaces {
 
     private static final class OneSlot {
         final Gate<Call> gate = new Gate<>(1, 2, _ -> {});
-        final Call first = new Call(new CalleeState());
-        final Call second = new Call(new CalleeState());
+        final Call first = new Call(new CalleeState(true));
+        final Call second = new Call(new CalleeState(true));
 
         void report(III_Result result) {
             result.r1 = (int) Stream.of(first, second)

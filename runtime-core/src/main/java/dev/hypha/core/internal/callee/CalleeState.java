@@ -71,8 +71,11 @@ public final class CalleeState {
 
     private volatile int word;
 
-    public CalleeState() {
-        WORD.set(this, ENTRY | ARGUMENTS | CREDIT); // without a fence, which every call would pay for
+    /// Creates the state of a call that has just arrived.
+///
+/// @param inFrame whether it came from another node
+public CalleeState(boolean inFrame) {
+        WORD.set(this, inFrame ? ENTRY | ARGUMENTS | CREDIT : ENTRY); // without a fence, which every call would pay for
     }
 
     /// Clears and sets bits, if those of a mask are as expected.

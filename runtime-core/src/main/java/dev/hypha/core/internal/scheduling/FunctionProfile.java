@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.scheduling;
 
+import org.jspecify.annotations.Nullable;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -7,8 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// What one node has learned about the processor time of a function's calls, which is called their work.
 ///
-/// Calls of a function that is not [#isLimited] start without a [Ticket], and only samples show that they compute. From
-/// then on each call is measured, until a row of them was light. Only [#isLimited] and [#countCall] are thread-safe.
+/// Calls of a function that is not known to compute run without a [Ticket], and only samples show that they compute. From
+/// then on each call is measured, until a row of them was light. Only the public methods that a call uses before
+/// it asks the queue are thread-safe.
 public final class FunctionProfile {
     /// A call with less work is short.
     static final long SHORT_NANOS = MILLISECONDS.toNanos(20);
@@ -28,12 +30,12 @@ public final class FunctionProfile {
     private static final int MEAN_CALLS_MAX = 128;
     private static final int SAMPLES_IN_ROW_MAX = 25;
 
-    final HeapLimit heap = new HeapLimit();
+    final ConcurrencyLimit limit;
 
     // Kept by the ProcessorQueue.
     int load;
-    int holdingHeap;
-    int waiting;
+    
+    volatile int waiting;
     int exempt;
     long lastStart;
 
@@ -61,11 +63,25 @@ public final class FunctionProfile {
     ///     other
     public FunctionProfile(boolean background) {
         this.background = background;
+this.limit = new ConcurrencyLimit(!background);
     }
 
-    /// Whether its calls must ask the [ProcessorQueue].
-    public boolean isLimited() {
-        return computes || heap.isSet();
+    /// Whether its calls must ask the [ProcessorQueue] for a processor.
+    public boolean computes() {
+        return computes;
+    }
+
+    public ConcurrencyLimit limit() {
+        return limit;
+    }
+
+    /// Gives a new call a turn, if none waits and the limit has room.
+    public ConcurrencyLimit.@Nullable Turn tryTurn(long now) {
+        return waiting == 0 ? limit.tryTurn(now) : null;
+    }
+
+    public boolean hasWaiting() {
+        return waiting > 0;
     }
 
     /// Counts a call that begins without a ticket.
@@ -197,6 +213,14 @@ public final class FunctionProfile {
 
     /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.
     int newWeight() {
+if (!computes && limit.applies()) {
+return 0;
+}
         return !computes ? Ticket.PROCESSOR / 4 : isShort() && oftenWaits() ? Ticket.PROCESSOR / 2 : Ticket.PROCESSOR;
     }
+
+@SuppressWarnings("NonAtomicVolatileUpdate") // changed only under the lock of the queue
+void countWaiting(int change) {
+waiting += change;
+}
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.scheduling;
 
+import java.util.stream.Collectors;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.ArrayList;
@@ -14,9 +15,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Lets about as many calls compute on a node as it has processors, and queues the others. Not thread-safe.
+/// Lets about as many calls compute on a node as it has processors, and as many of each function run as its
+/// [ConcurrencyLimit] allows. It queues the others. Not thread-safe.
 ///
-/// A call of a limited function asks with [#tryStart], and else waits by [#enqueue]. Once it runs, each [#sample] finds
+/// A call that may have to wait asks with [#tryStart], and else waits by [#enqueue]. Once it runs, each [#sample] finds
 /// whether it still uses its processor. A call that started without asking gets its ticket by [#watch] when it is found
 /// to compute. Each ticket ends with [#leave]. After any of these, [#advance] starts the calls whose turn has come.
 ///
@@ -32,6 +34,7 @@ public final class ProcessorQueue<C> {
 
     private final int processors;
     private final Effects<C> effects;
+private final Readings readings;
     private final WaitingLines<C> lines = new WaitingLines<>();
     private final RunningLoad load;
     private final Consents<C> consents;
@@ -41,9 +44,10 @@ public final class ProcessorQueue<C> {
     private final Set<Ticket<C>> watched = new LinkedHashSet<>();
 
     private final Set<Object> silentCallers = new HashSet<>();
-    private final Set<FunctionProfile> heapLimited = new LinkedHashSet<>();
+    private final Set<FunctionProfile> limited = new LinkedHashSet<>();
 
-    public ProcessorQueue(int processors, Effects<C> effects) {
+    public ProcessorQueue(int processors, Effects<C> effects, Readings readings) {
+this.readings = readings;
         this.processors = processors;
         this.effects = effects;
         this.load = new RunningLoad(processors);
@@ -55,9 +59,12 @@ public final class ProcessorQueue<C> {
 
     /// Gives a new call a processor, if it need not wait.
     public boolean tryStart(Ticket<C> ticket, long now) {
-        boolean passes = load.letsPass(ticket);
-        if (!fitsHeap(ticket.function)
-                || !(passes || (!ticket.isShort() && load.roomForLong(ticket.weight()) > 0 && nextLong() == null))) {
+        if (ticket.function.limit.applies()) {
+watchLimit(ticket.function, now);
+}
+boolean passes = load.letsPass(ticket);
+if (!ticket.function.limit.admits(ticket, now)
+                || !(passes || (!ticket.isShort() && load.roomForLong(ticket.weight()) > 0 && nextLong(now) == null))) {
             return false;
         }
         grant(ticket, passes, now);
@@ -66,7 +73,8 @@ public final class ProcessorQueue<C> {
     }
 
     public void enqueue(Ticket<C> ticket, long now) {
-        if (ticket.line == null) {
+        watchLimit(ticket.function, now);
+if (ticket.line == null) {
             lines.add(ticket);
         }
         consents.arrived(ticket, now);
@@ -115,6 +123,7 @@ public final class ProcessorQueue<C> {
         load.remove(ticket);
         exemptions.ended(ticket);
         ticket.end(now);
+ticket.endTurn(now);
         ticket.state = Ticket.State.OVER;
     }
 
@@ -128,10 +137,10 @@ public final class ProcessorQueue<C> {
     /// Starts the calls that fit, and reports an idle processor.
     public void advance(long now) {
         while (lines.size() > 0) {
-            @Nullable Ticket<C> next = nextLong();
+            @Nullable Ticket<C> next = nextLong(now);
             boolean passes = next == null || load.roomForLong(next.weight()) == 0;
             if (passes) {
-                next = lines.first(each -> isReady(each) && load.letsPass(each));
+                next = lines.first(each -> isReady(each, now) && load.letsPass(each));
             }
             if (next == null) {
                 return;
@@ -141,7 +150,7 @@ public final class ProcessorQueue<C> {
             next.behind = line.size();
             startOrAsk(next, now);
             if (!next.isShort()) {
-                @Nullable Ticket<C> following = nextLong();
+                @Nullable Ticket<C> following = nextLong(now);
                 if (following != null) {
                     consents.askAhead(lines.lineOf(following), 1, now);
                 }
@@ -155,21 +164,22 @@ public final class ProcessorQueue<C> {
     }
 
     /// The long call whose turn it is. Smaller ones do not overtake it.
-    private @Nullable Ticket<C> nextLong() {
-        return lines.first(each -> !each.isShort() && isReady(each));
+    private @Nullable Ticket<C> nextLong(long now) {
+        return lines.first(each -> !each.isShort() && isReady(each, now));
     }
 
-    private boolean isReady(Ticket<C> ticket) {
-        return fitsHeap(ticket.function) && !silentCallers.contains(ticket.terms.caller());
+    private boolean isReady(Ticket<C> ticket, long now) {
+        return ticket.function.limit.admits(ticket, now) && !silentCallers.contains(ticket.terms.caller());
     }
 
-    private static boolean fitsHeap(FunctionProfile function) {
-        return function.holdingHeap < function.heap.calls();
-    }
 
     private void grant(Ticket<C> ticket, boolean passes, long now) {
         watched.add(ticket);
-        lines.remove(ticket, true);
+if (ticket.turn == null && ticket.function.limit.applies()) {
+watchLimit(ticket.function, now);
+ticket.turn = ticket.function.limit.turn(ticket.line == null, now);
+}
+lines.remove(ticket, true);
         ticket.grant(now);
         consents.stopsWaiting(ticket);
         exemptions.started(ticket, passes, now);
@@ -197,6 +207,7 @@ public final class ProcessorQueue<C> {
                 if (now - each.granted >= ANSWER_NANOS) {
                     silentCallers.add(each.terms.caller());
                     load.remove(each);
+each.endTurn(now);
                 }
                 return false;
             }
@@ -241,54 +252,67 @@ public final class ProcessorQueue<C> {
         return false;
     }
 
-    // ---- the heap
+    // ---- the limits of functions
+
+    /// Adjusts the limits of the functions whose calls run or wait. Called every tick.
+    public void adjustLimits(long now) {
+        boolean someCompute = limited.stream().anyMatch(FunctionProfile::computes);
+        limited.removeIf(each -> !each.limit.tick(each, readings, someCompute, now));
+    }
+
+    /// The functions whose limits may have to grow.
+public Set<FunctionProfile> mayGrow() {
+return limited.stream().filter(each -> each.limit.mayGrow()).collect(Collectors.toSet());
+}
+
+private void watchLimit(FunctionProfile function, long now) {
+        if (!function.limit.isWatched()) {
+            limited.add(function);
+            function.limit.watch(processors, readings.usedHeap(), now);
+        }
+    }
 
     /// Halves the number of calls of a function that run at once.
     ///
     /// @param running how many ran when the heap was full
-    /// @param gotError whether one of them got the error
     /// @return the new limit
-    public int heapWasFull(FunctionProfile function, int running, boolean gotError, long now) {
-        heapLimited.add(function);
-        function.heap.halve(running, gotError, now);
-        return function.heap.calls();
+    public int heapWasFull(FunctionProfile function, int running, long now) {
+        watchLimit(function, now);
+        return function.limit.halve(running, now);
     }
 
-    /// Lets the limits grow that a full heap has set.
-    ///
-    /// @param heapHasRoom whether at least half of the heap is free
-    public void raiseHeapLimits(boolean heapHasRoom, long now) {
-        heapLimited.removeIf(each -> {
-            each.heap.tick(!fitsHeap(each), heapHasRoom, now);
-            return !each.heap.isSet();
-        });
+    /// Counts a call that has begun without a turn.
+    public ConcurrencyLimit.Turn countRunning(FunctionProfile function, long now) {
+        return function.limit.turn(false, now);
     }
 
-    /// The limit of a function, if its calls wait because of it.
-    public OptionalInt reachedHeapLimit(FunctionProfile function) {
-        return fitsHeap(function) ? OptionalInt.empty() : OptionalInt.of(function.heap.calls());
-    }
+
 
     // ---- reading
 
     /// How many calls the node should pull from a store, as they would start at once or within moments.
     ///
     /// @param declared the processors that each declares, or 0
-    public int roomToPull(FunctionProfile function, int declared, long now) {
+    /// @param passLimit as [Ticket#passLimit]
+public int roomToPull(FunctionProfile function, int declared, boolean passLimit, long now) {
+int withinLimit = function.limit.room(processors, passLimit);
+if (declared == 0 && !function.computes()) {
+return withinLimit;
+}
         int room;
         if (declared == 0 && function.isShort()) {
             boolean moves = load.hasRoomForShort(function) || now - function.lastStart < Consents.KEPT_NANOS;
             room = moves ? consents.callsAhead(function) : 0;
         } else {
-            room = nextLong() == null ? load.roomForLong(Math.max(1, declared) * Ticket.PROCESSOR) : 0;
+            room = nextLong(now) == null ? load.roomForLong(Math.max(1, declared) * Ticket.PROCESSOR) : 0;
         }
         room = Math.max(room - function.waiting, declared == 0 && load.letsPass(function, true) ? 1 : 0);
-        return Math.clamp((long) function.heap.calls() - function.holdingHeap, 0, room);
+        return Math.min(withinLimit, room);
     }
 
     /// Whether samples and the passing of time would change nothing.
     public boolean isIdle() {
-        return watched.isEmpty() && lines.size() == 0 && heapLimited.isEmpty() && !consents.hasOffers();
+        return watched.isEmpty() && lines.size() == 0 && limited.isEmpty() && !consents.hasOffers();
     }
 
     /// Whether so many short calls waited behind one when it started that its outcome is in no hurry.

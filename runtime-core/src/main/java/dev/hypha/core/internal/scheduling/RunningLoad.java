@@ -13,8 +13,8 @@ final class RunningLoad {
     }
 
     /// What one call adds.
-    record Part(Kind kind, int weight, boolean holdsHeap, boolean active) {
-        static final Part NONE = new Part(Kind.SHORT, 0, false, false);
+    record Part(Kind kind, int weight, boolean active) {
+        static final Part NONE = new Part(Kind.SHORT, 0, false);
     }
 
     private final int capacity;
@@ -33,9 +33,9 @@ final class RunningLoad {
         Kind kind = ticket.abandoned || ticket.function.isBackground()
                 ? Kind.BACKGROUND
                 : ticket.isShort() ? Kind.SHORT : Kind.LONG;
-        boolean holdsHeap = !ticket.abandoned && ticket.activity() != Activity.WAITS_FOR_CALLS;
+        
         remove(ticket);
-        ticket.counted = new Part(kind, ticket.weight(), holdsHeap, ticket.isActive());
+        ticket.counted = new Part(kind, ticket.weight(), ticket.isActive());
         add(ticket, 1);
     }
 
@@ -56,7 +56,7 @@ final class RunningLoad {
             ticket.function.load += weight;
             ofPulled += ticket.terms.pulled() ? weight : 0;
         }
-        ticket.function.holdingHeap += part.holdsHeap ? sign : 0;
+        
         active += part.active ? sign : 0;
     }
 

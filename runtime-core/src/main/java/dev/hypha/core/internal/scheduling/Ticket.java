@@ -40,6 +40,17 @@ public final class Ticket<C> {
     WaitingLines.@Nullable Line<C> line;
     long arrival;
     long granted;
+
+/// Its place within the limit of its function, from its grant on.
+ConcurrencyLimit.@Nullable Turn turn;
+
+/// Whether only a full heap lets that limit hold it back.
+boolean passesLimit;
+
+/// The time until its deadline when it [#arrived]; 0 without one.
+long time;
+
+long arrived;
     Consent consent = Consent.GIVEN;
     long consentChanged;
     boolean askedAhead;
@@ -71,13 +82,39 @@ public final class Ticket<C> {
     /// The time that has counted in this way, and does not count again.
     private long prepaid;
 
+/// Whether only so much of its work is left. The next call begins its wait then, and computes when this one ends.
+private boolean isInLastPart;
+
     public Ticket(C call, FunctionProfile function, Terms terms) {
         this.call = call;
         this.function = function;
         this.terms = terms;
     }
 
-    /// Records that the function begins. The call's thread may do that without the queue's lock.
+    /// Lets the call pass the limit of its function, as one does that declares its needs.
+public void passLimit() {
+passesLimit = true;
+}
+
+public void dueAt(long deadline, long now) {
+arrived = now;
+time = Math.max(1, deadline - now);
+}
+
+/// Hands the turn over to the call, which must end it.
+public ConcurrencyLimit.@Nullable Turn takeTurn() {
+ConcurrencyLimit.@Nullable Turn taken = turn;
+turn = null;
+return taken;
+}
+
+void endTurn(long now) {
+if (takeTurn() instanceof ConcurrencyLimit.Turn taken) {
+taken.end(now);
+}
+}
+
+/// Records that the function begins. The call's thread may do that without the queue's lock.
     public void begins(long now) {
         began = now;
         sampled = now;
@@ -120,8 +157,9 @@ public final class Ticket<C> {
         owed -= paid;
         prepaid += paid;
         if (seen.computes()) {
-            prepaid = Math.max(0, prepaid - elapsed);
-            use((long) (elapsed * speed));
+            prepaid = isInLastPart ? Math.max(0, prepaid - elapsed) : prepaid;
+use((long) (elapsed * speed));
+isInLastPart |= used + prepaid + elapsed >= function.work();
             return;
         }
         waited += elapsed;
@@ -184,6 +222,6 @@ public final class Ticket<C> {
         if (isDeclared()) {
             return terms.processors * PROCESSOR;
         }
-        return owed == 0 && (!isActive() || prepaid > 0) ? 0 : isLong() ? PROCESSOR : function.newWeight();
+        return owed == 0 && (!isActive() || (isInLastPart && prepaid > 0)) ? 0 : isLong() ? PROCESSOR : function.newWeight();
     }
 }

@@ -22,9 +22,10 @@ final class WaitingLines<C> {
                     ? Long.compare(one.terms.sequence(), other.terms.sequence())
                     : Long.compare(one.arrival, other.arrival);
 
-    private record Key(Object caller, int priority, FunctionProfile function) {
+    /// @param urgency is equal for calls with about the same time, so that the first of a line is the first to be urgent
+private record Key(Object caller, int priority, FunctionProfile function, int urgency) {
         static Key of(Ticket<?> ticket) {
-            return new Key(ticket.terms.caller(), ticket.terms.priority(), ticket.function);
+            return new Key(ticket.terms.caller(), ticket.terms.priority(), ticket.function, ticket.passesLimit ? -1 : Long.numberOfLeadingZeros(ticket.time));
         }
     }
 
@@ -78,7 +79,7 @@ final class WaitingLines<C> {
             line.tickets.add(ticket);
         }
         ticket.line = line;
-        ticket.function.waiting++;
+        ticket.function.countWaiting(1);
         size++;
     }
 
@@ -90,7 +91,7 @@ final class WaitingLines<C> {
         }
         line.tickets.remove(ticket);
         ticket.line = null;
-        ticket.function.waiting--;
+        ticket.function.countWaiting(-1);
         size--;
         if (hadTurn) {
             line.caller.turn = ++steps;

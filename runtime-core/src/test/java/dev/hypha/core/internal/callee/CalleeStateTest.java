@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CalleeStateTest {
-    private final CalleeState state = new CalleeState();
+    private final CalleeState state = new CalleeState(true);
 
     @ParameterizedTest
     @EnumSource(names = "NOTHING", mode = EnumSource.Mode.EXCLUDE)

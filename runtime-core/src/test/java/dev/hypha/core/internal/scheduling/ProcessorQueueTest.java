@@ -16,14 +16,13 @@ import org.junit.jupiter.api.Test;
 
 /// A node with two processors, in virtual time. The first letter of a call's name is its caller.
 class ProcessorQueueTest implements Effects<String> {
-    private final ProcessorQueue<String> queue = new ProcessorQueue<>(2, this);
+    private final ProcessorQueue<String> queue = new ProcessorQueue<>(2, this, new SimulatedWorker(2));
     private final Map<String, Ticket<String>> tickets = new HashMap<>();
     private final List<String> running = new ArrayList<>();
     private final List<String> reported = new ArrayList<>();
     private final List<Object> offers = new ArrayList<>();
     private final Queue<String> asked = new ArrayDeque<>();
     private Function<String, Activity> activities = _ -> Activity.COMPUTES;
-    private boolean heapHasRoom = true;
     private long now = -MILLISECONDS.toNanos(5_000);
     private final FunctionProfile render = taking(500, 0);
 
@@ -64,7 +63,8 @@ class ProcessorQueueTest implements Effects<String> {
                 call,
                 new Ticket<>(
                         call, function, new Ticket.Terms(call.charAt(0), priority, tickets.size(), declared, false)));
-        return tickets.get(call);
+        tickets.get(call).passLimit();
+return tickets.get(call);
     }
 
     private void arrive(Ticket<String> ticket) {
@@ -92,7 +92,7 @@ class ProcessorQueueTest implements Effects<String> {
         for (long i = 0; i < millis; i += 20) {
             now += MILLISECONDS.toNanos(20);
             queue.sample(activities, now);
-            queue.raiseHeapLimits(heapHasRoom, now);
+            queue.adjustLimits(now);
             advance();
         }
     }
@@ -117,7 +117,8 @@ class ProcessorQueueTest implements Effects<String> {
             order.add(endOldest());
         }
         assertEquals(List.of("a1", "a2", "c1", "a3", "b1", "a4", "b2", "a5", "a6"), order);
-        assertTrue(queue.isIdle());
+        pass(200);
+assertTrue(queue.isIdle());
     }
 
     @Test
@@ -142,10 +143,10 @@ class ProcessorQueueTest implements Effects<String> {
     void aFunctionThatHasBecomeLightIsNotLimited() {
         arrive("a", 16, render);
         while (!running.isEmpty()) {
-            assertTrue(render.isLimited());
+            assertTrue(render.computes());
             endOldest();
         }
-        assertFalse(render.isLimited());
+        assertFalse(render.computes());
     }
 
     @Test
@@ -163,7 +164,7 @@ class ProcessorQueueTest implements Effects<String> {
             }
             queue.sampleUnlimited(function, sample, MILLISECONDS.toNanos(20), new ProcessorQueue.Seen(2, begun), 2);
         }
-        return function.isLimited();
+        return function.computes();
     }
 
     @Test
@@ -244,21 +245,4 @@ class ProcessorQueueTest implements Effects<String> {
         assertEquals(List.of("a4"), reported);
     }
 
-    @Test
-    void aFullHeapHalvesTheCallsAndTheLimitGrowsAgain() {
-        FunctionProfile loading = new FunctionProfile(false);
-        activities = _ -> Activity.WAITS;
-        heapHasRoom = false;
-        assertEquals(10, queue.heapWasFull(loading, 20, true, now));
-        arrive("a", 100, loading);
-        pass(9_000);
-        assertEquals(10, running.size());
-        pass(2_000);
-        assertEquals(11, running.size());
-        heapHasRoom = true;
-        pass(10_000);
-        assertEquals(100, running.size());
-        pass(600_000);
-        assertFalse(loading.isLimited());
-    }
 }

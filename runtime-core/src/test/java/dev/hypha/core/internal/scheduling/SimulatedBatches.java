@@ -197,7 +197,7 @@ final class SimulatedBatches {
             this.index = index;
             this.processors = processors;
             this.speed = speed;
-            this.queue = new ProcessorQueue<>(processors, this);
+            this.queue = new ProcessorQueue<>(processors, this, new SimulatedWorker(processors));
             function.expectComputing();
         }
 
@@ -213,6 +213,7 @@ final class SimulatedBatches {
 
         void tick() {
             queue.sample(_ -> Activity.COMPUTES, now);
+queue.adjustLimits(now);
             queue.advance(now);
             after(TICK, this::tick);
         }
@@ -250,6 +251,7 @@ final class SimulatedBatches {
         public void start(Call call) {
             call.runs++;
             call.ticket.begins(now);
+call.ticket.turn.begin(now);
             change(() -> running.add(call));
         }
 

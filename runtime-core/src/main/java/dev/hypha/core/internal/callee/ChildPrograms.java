@@ -1,0 +1,76 @@
+package dev.hypha.core.internal.callee;
+
+import java.lang.management.ManagementFactory;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import dev.hypha.core.internal.scheduling.Readings;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/// Reads whether the machine, or the container, has room for more child processes of this JVM. Not thread-safe.
+public final class ChildPrograms {
+    private static final double BUSY = 0.85;
+
+    /// Programs that use less of a processor are not why the machine is busy.
+    private static final double IDLE = 0.05;
+
+/// A limit never takes a step back for programs, so a short lull must not raise it.
+private static final long FULL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final int processors;
+    private Map<Long, Long> nanosByPid = Map.of();
+    private long lastNanos;
+private Readings.Programs last = Readings.Programs.HAVE_ROOM;
+
+    public ChildPrograms(int processors) {
+        this.processors = processors;
+    }
+
+    /// Returns their state since the last reading.
+    public Readings.Programs read() {
+if (last == Readings.Programs.HAVE_ROOM || System.nanoTime() - lastNanos >= FULL_PAUSE_NANOS) {
+last = measure();
+}
+return last;
+}
+
+private Readings.Programs measure() {
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        long now = System.nanoTime();
+        boolean isFirst = nanosByPid.isEmpty() || now - lastNanos > TimeUnit.SECONDS.toNanos(2);
+        double used = (double) processorNanos() / Math.max(1, now - lastNanos);
+        boolean isBusy = system.getCpuLoad() > BUSY;
+        lastNanos = now;
+        if (isFirst || used > BUSY * processors || (isBusy && used > IDLE)) {
+            return Readings.Programs.USE_ALL_PROCESSORS;
+        }
+        return hasMemory(system.getTotalMemorySize()) ? Readings.Programs.HAVE_ROOM : Readings.Programs.USE_ALL_MEMORY;
+    }
+
+    private long processorNanos() {
+        Map<Long, Long> before = nanosByPid;
+        nanosByPid = ProcessHandle.current().descendants().collect(Collectors.toMap(ProcessHandle::pid, each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(), Math::max));
+        return nanosByPid.entrySet().stream().mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L))).sum();
+    }
+
+    /// Whether as much again as the programs have would fit. Only Linux says that.
+    private boolean hasMemory(long total) {
+        long programs = nanosByPid.keySet().stream().mapToLong(pid -> bytes("/proc/" + pid + "/status", "RssAnon:").orElse(0)).sum();
+        long inContainer = total - programs - bytes("/proc/self/status", "RssAnon:").orElse(0);
+        return programs < Math.min(inContainer, bytes("/proc/meminfo", "MemAvailable:").orElse(total));
+    }
+
+    private static OptionalLong bytes(String file, String key) {
+        try {
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream().filter(line -> line.startsWith(key)).mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", ""))).findFirst();
+        } catch (IOException e) {
+            return OptionalLong.empty(); // another system, or the process has ended
+        }
+    }
+}

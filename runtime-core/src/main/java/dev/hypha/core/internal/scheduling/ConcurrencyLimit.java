@@ -1,0 +1,365 @@
+package dev.hypha.core.internal.scheduling;
+
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+/// How many calls of one function may run on a node. It begins at the number of processors, and grows while that pays,
+/// like the window of TCP. Thread-safe.
+///
+/// | each 100 ms; the first row that applies | the limit |
+/// |---|---|
+/// | calls take three times as long as with few ([CallTimes]) | shrinks by a tenth |
+/// | it is not needed, or the function's calls or their programs use all processors | stays |
+/// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
+/// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
+/// | otherwise | grows by a quarter |
+///
+/// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
+/// It does not apply to a function whose calls are quick.
+public final class ConcurrencyLimit {
+    private enum Reason { GROWS, PROCESSORS, PROGRAMS, PROGRAM_MEMORY, HEAP, FULL_HEAP, QUEUES_ELSEWHERE }
+
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
+    
+/// Calls that download something show only after this time what they need.
+private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
+
+private static final long QUICK_NANOS = MILLISECONDS.toNanos(5);
+    private static final int QUICK_ROW = 16;
+
+    /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
+    private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
+
+    /// The same while nothing is known of a function: a loop that reads a file for each call is quicker.
+private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
+
+private static final int STEADY_WAITING_MAX = 4;
+
+    /// A call with less time than this never waits for the limit.
+    private static final long URGENT_NANOS = SECONDS.toNanos(2);
+
+    private static final long FULL_HEAP_PAUSE_NANOS = MILLISECONDS.toNanos(500);
+    private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
+    private static final int PATIENCE_DOUBLINGS_MAX = 6;
+    private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
+
+    private final HeapShare heap = new HeapShare();
+    private CallTimes times = new CallTimes();
+
+    private volatile boolean applies;
+    private volatile boolean isWatched;
+    private int processors;
+    private int calls;
+    private int callsBeforeTrial;
+    private int urgentCalls = Integer.MAX_VALUE;
+    private Reason reason = Reason.GROWS;
+    private boolean takesHeap;
+private boolean hasPrograms;
+    private boolean hadFullHeap;
+
+    private int running;
+    private int begun;
+    private int quickRow;
+    private boolean hasEnds;
+    private int stalls;
+
+    // Since the last adjustment.
+    private int peak;
+    private boolean hadArrivals;
+    private boolean hadProcessor;
+    private boolean computed;
+
+    private long adjusted;
+    private long raised;
+    private long reached;
+    private long renewed;
+private long piledUp;
+private long stepped;
+    private long progressed;
+
+    ConcurrencyLimit(boolean applies) {
+        this.applies = applies;
+    }
+
+    /// Whether calls need a [Turn].
+    public boolean applies() {
+        return applies;
+    }
+
+    /// Lets the limit apply again, because a call was not quick.
+    public synchronized void applyAgain() {
+        applies = true;
+        quickRow = 0;
+    }
+
+    // ---- calls
+
+    /// The place of one call within the limit.
+    public final class Turn {
+        private final int beside = ++running;
+        private boolean hasBegun;
+        private boolean isOver;
+        private long began;
+
+        /// Records that the function begins.
+        public void begin(long now) {
+            synchronized (ConcurrencyLimit.this) {
+                if (!isOver && !hasBegun) {
+                    hasBegun = true;
+                    began = now;
+                    peak = Math.max(peak, ++begun);
+                }
+            }
+        }
+
+        /// Gives the place back, at most once.
+        public void end(long now) {
+            synchronized (ConcurrencyLimit.this) {
+                if (!isOver) {
+                    isOver = true;
+                    running--;
+                    if (hasBegun) {
+                        ended(now - began, beside, now);
+                    }
+                }
+            }
+        }
+    }
+
+    private void ended(long nanos, int beside, long now) {
+        begun--;
+        times.add(nanos, beside);
+        hasEnds = true;
+        stalls = 0;
+        progressed = now;
+        quickRow = nanos < QUICK_NANOS ? quickRow + 1 : 0;
+        if (quickRow >= QUICK_ROW && begun <= processors && !hadFullHeap) {
+            applies = false;
+        }
+    }
+
+    /// Gives a new call a turn without the queue's lock, if there is room.
+    synchronized @Nullable Turn tryTurn(long now) {
+        return isWatched && running < calls ? turn(true, now) : null;
+    }
+
+    /// @param isNew whether the call has not waited
+    synchronized Turn turn(boolean isNew, long now) {
+        Turn turn = new Turn();
+        hadArrivals |= isNew;
+        if (running > calls && isSteady(now)) {
+            calls++;
+stepped = now;
+        }
+        return turn;
+    }
+
+    synchronized boolean admits(Ticket<?> ticket, long now) {
+        if (!applies || running < calls) {
+            return true;
+        }
+        return !hadFullHeap && (ticket.passesLimit || (running < urgentCalls && isUrgent(ticket, now)) || (ticket.function.waiting <= STEADY_WAITING_MAX && !ticket.function.computes() && isSteady(now)));
+    }
+
+    private boolean isSteady(long now) {
+boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
+return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+}
+
+    /// Whether a longer wait could make the call miss its deadline.
+    private boolean isUrgent(Ticket<?> ticket, long now) {
+        long time = ticket.time;
+        long spare = times.longest() == 0 ? time / 20 : Math.min(time / 3, time - 3 * times.longest());
+        return time != 0 && (time <= URGENT_NANOS || now - ticket.arrived >= spare);
+    }
+
+    /// How many more calls may start.
+    ///
+    /// @param passing whether only a full heap limits them
+    synchronized int room(int nodeProcessors, boolean passing) {
+        return !applies || (passing && !hadFullHeap) ? Integer.MAX_VALUE : Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+    }
+
+    // ---- adjusting
+
+    boolean isWatched() {
+        return isWatched;
+    }
+
+    /// Prepares for [#tick]s, because calls arrive.
+    synchronized void watch(int nodeProcessors, long usedHeap, long now) {
+        processors = nodeProcessors;
+        if (calls == 0 || now - reached >= FORGOTTEN_NANOS) {
+            forget(now);
+        }
+        renew(usedHeap, now);
+        adjusted = raised = stepped = progressed = now;
+        isWatched = true;
+    }
+
+    private void forget(long now) {
+        calls = Math.max(processors, 2 * running);
+        times = new CallTimes();
+        reason = Reason.GROWS;
+        urgentCalls = Integer.MAX_VALUE;
+        takesHeap = hadFullHeap = false;
+        reached = now;
+    }
+
+    /// The garbage of an earlier batch of large calls must not count as the application's.
+    private void renew(long usedHeap, long now) {
+        if (!takesHeap) {
+            heap.begin(usedHeap);
+        }
+        hasEnds = false;
+        renewed = piledUp = now;
+    }
+
+    /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
+    /// @return false if no call runs or waits, so that it needs no further ticks
+    synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        computed |= function.load > 0;
+        hadProcessor |= function.load < processors * Ticket.PROCESSOR;
+        if (now - adjusted < PERIOD_NANOS) {
+            return true;
+        }
+        if (running == 0 && peak == 0 && function.waiting == 0) {
+            isWatched = false;
+            return false;
+        }
+        if (applies) {
+            adjust(function, readings, othersCompute, now);
+        }
+        adjusted = now;
+        peak = begun;
+        hadArrivals = hadProcessor = computed = false;
+        return true;
+    }
+
+    private void adjust(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
+        boolean isReached = Math.max(peak, running) >= calls;
+        Readings.Heap bytes = readings.heap();
+        if (isReached || function.waiting > 0) {
+            reached = renewed = now;
+        } else if (now - reached >= FORGOTTEN_NANOS) {
+            forget(now);
+        } else if (now - renewed >= PATIENCE_NANOS) {
+            renew(bytes.used(), now);
+        }
+        if (othersCompute && !function.computes() && !takesHeap) {
+            heap.begin(bytes.used());
+        }
+        heap.read(bytes, peak);
+        urgentCalls = heap.barelyFitting();
+        
+        if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
+            reason = grow(function, readings, now);
+        } else if (!isReached && function.waiting > 0) {
+            calls = Math.min(calls, Math.max(processors, heap.fitting())); // the heap may show a growth late
+        }
+        if (2 * begun <= running) {
+piledUp = now; // their arguments are still being decoded
+}
+if (!isReached) {
+            progressed = now;
+        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.longest()) {
+            stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
+            raise(calls + Math.max(1, calls / 8), now);
+        }
+    }
+
+    /// Calls that arrive one by one get twice the room that they use.
+private boolean isNeeded() {
+return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
+}
+
+synchronized boolean mayGrow() {
+return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
+}
+
+/// @return whether the calls queue elsewhere, so that the limit must not grow
+    private boolean shrinks(boolean isReached, long now) {
+        CallTimes.Verdict verdict = times.judge();
+        if (verdict == CallTimes.Verdict.SLOW_ANYWAY && !hadFullHeap) {
+            calls = Math.max(calls, Math.min(callsBeforeTrial, 2 * calls));
+        }
+        if (verdict == CallTimes.Verdict.USUAL || verdict == CallTimes.Verdict.SLOW_ANYWAY) {
+            callsBeforeTrial = calls;
+            return false;
+        }
+        if (calls <= processors || now - progressed > Math.max(PERIOD_NANOS, times.longest())) { // a queue would move
+            times.acceptSlow();
+            return false;
+        }
+        if (isReached) {
+            calls = Math.min(calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
+            reason = Reason.QUEUES_ELSEWHERE;
+        }
+        return isReached;
+    }
+
+    private Reason grow(FunctionProfile function, Readings readings, long now) {
+        int fitting = heap.fitting();
+        if (hadFullHeap && (fitting <= calls || now - raised < FULL_HEAP_PAUSE_NANOS + times.longest())) {
+            return Reason.FULL_HEAP;
+        }
+        if (fitting <= calls) {
+            takesHeap = true;
+            calls += function.computes() ? 0 : heap.trial(now);
+            return Reason.HEAP;
+        }
+        if (!hadProcessor) {
+            return Reason.PROCESSORS;
+        }
+        Readings.Programs programs = readings.programsOf(function);
+hasPrograms = programs != Readings.Programs.NONE;
+        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls > processors) {
+            return Reason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_MEMORY) {
+            return Reason.PROGRAM_MEMORY;
+        }
+        boolean leaps = !hasEnds && !computed && !hadFullHeap && !hasPrograms && now - piledUp >= CAUTION_NANOS;
+long leap = leaps ? Math.min(4L * calls, heap.surelyFitting()) : 0;
+raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
+        return hadFullHeap ? Reason.FULL_HEAP : Reason.GROWS;
+    }
+
+    private void raise(int to, long now) {
+        calls = to;
+        raised = progressed = now;
+    }
+
+    /// Halves the limit, because the heap was full while some calls ran.
+    synchronized int halve(int ran, long now) {
+        applies = hadFullHeap = true;
+        reason = Reason.FULL_HEAP;
+        calls = Math.max(1, ran / 2);
+        heap.overflowedWith(ran);
+        reached = raised = progressed = now;
+        return calls;
+    }
+
+    // ---- reading
+
+    /// The limit and its reason, if calls wait for it or would.
+    public synchronized Optional<Reached> reached() {
+        if (!applies || !isWatched || running < calls || reason == Reason.PROCESSORS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Reached(calls, switch (reason) {
+            case GROWS, PROCESSORS -> "the node starts more while that pays";
+            case PROGRAMS -> "their programs use all processors";
+            case PROGRAM_MEMORY -> "the machine has no memory for more of their programs";
+            case HEAP -> heap.describe();
+            case FULL_HEAP -> "the heap was full (HYP-RUN-015)";
+            case QUEUES_ELSEWHERE -> times.describe();
+        }));
+    }
+
+    /// A limit that is reached, and why it is not higher.
+    public record Reached(int calls, String reason) {}
+}

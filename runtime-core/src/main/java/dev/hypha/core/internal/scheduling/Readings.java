@@ -1,0 +1,26 @@
+package dev.hypha.core.internal.scheduling;
+
+/// What a node measures of its JVM and its machine, for the [ConcurrencyLimit]s.
+public interface Readings {
+    /// The bytes of the heap.
+    ///
+    /// @param live those outside the area for new objects; it may be late, and include garbage
+    /// @param used all that are not free
+    record Heap(long live, long used, long max) {}
+
+    /// The state of the programs for which the calls of a function wait.
+    enum Programs {
+        /// They wait for no program.
+        NONE,
+        HAVE_ROOM,
+        USE_ALL_PROCESSORS,
+        USE_ALL_MEMORY
+    }
+
+    Heap heap();
+
+/// The same as [Heap#used], but cheap enough for the first call of a function.
+long usedHeap();
+
+    Programs programsOf(FunctionProfile function);
+}

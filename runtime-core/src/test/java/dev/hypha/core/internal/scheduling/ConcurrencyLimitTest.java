@@ -1,0 +1,183 @@
+package dev.hypha.core.internal.scheduling;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.Random;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.concurrent.TimeUnit;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
+
+/// Batches that a fixed pool of threads passes, and programs that rely on all calls running at once. All times are virtual
+/// milliseconds.
+class ConcurrencyLimitTest {
+    private SimulatedWorker worker = new SimulatedWorker(2);
+    private final Function function = new Function();
+
+    private static void atMost(double limit, int actual) {
+        assertTrue(actual <= limit, () -> actual + " is more than " + limit);
+    }
+
+    private String reason() {
+        return function.profile.limit().reached().orElseThrow().reason();
+    }
+
+    @Test
+    void callsThatDownloadAndThenComputeFitTheHeap() {
+        worker.spawn(function, 100, new Waits(100), new Allocates(36), new Computes(200));
+        worker.finish();
+
+        atMost(10, function.mostAtOnce);
+        atMost(1.2 * 100 * 200 / 2, function.lastEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8, 16})
+    void callsThatHoldAnImageWhileTheyWaitFillAboutHalfOfTheHeap(int processors) {
+        worker = new SimulatedWorker(processors);
+        worker.spawn(function, 48, new Allocates(36), new Computes(200), new Waits(4_000));
+        worker.pass(3_500);
+        assertEquals("each takes about 36 MB of the heap", reason());
+        worker.finish();
+
+        atMost(650, worker.mostMegabytes);
+        atMost(1.2 * 4 * 4_200, function.lastEnd);
+    }
+
+    @Test
+    void twoFunctionsShareTheHeap() {
+        worker.spawn(function, 50, new Allocates(36), new Computes(100), new Waits(4_000));
+        worker.spawn(new Function(), 50, new Allocates(20), new Computes(100), new Waits(4_000));
+        worker.finish();
+
+        atMost(750, worker.mostMegabytes);
+    }
+
+    @Test
+    void programsGetTheProcessorsAndOneMore() {
+        worker.spawn(function, 60, new RunsProgram(3_000));
+        worker.finish();
+
+        assertEquals(3, function.mostAtOnce);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void fewCallsQueueForAPoolOfConnections(int spread) {
+        Random random = new Random(spread);
+        int sum = 0;
+        for (int i = 0; i < 3_000; i++) {
+            int time = (int) (20 * Math.pow(spread, random.nextDouble() - 0.5));
+            worker.spawn(function, 1, new Queries(time));
+            sum += time;
+        }
+        worker.finish();
+
+        atMost(spread == 1 ? 100 : 400, function.mostAtOnce);
+        atMost(1.15 * sum / 10, function.lastEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void inputsThatDifferAHundredfoldLowerNoLimitForLong(int seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 5_000; i++) {
+            worker.spawn(function, 1, new Waits((int) (40 * Math.pow(100, random.nextDouble()))));
+        }
+        worker.finish();
+
+        atMost(6_000, function.longestDelay);
+    }
+
+    @Test
+    void steadyArrivalsAreNotDelayedEvenIfTheirServiceBecomesSlow() {
+        for (int i = 0; i < 4_000; i++) {
+            worker.spawn(function, 1, new Waits(i < 2_000 ? 100 : 2_000));
+            worker.pass(5);
+if (i == 300) {
+atMost(700, function.longestDelay); // until the node knows the function
+function.longestDelay = 0;
+}
+        }
+        worker.finish();
+
+        assertEquals(0, function.longestDelay);
+    }
+
+    @Test
+    void callsThatWaitForEachOtherRunBesideACacheAndOtherBatches() {
+        worker.megabytes = 700;
+        worker.spawn(new Function(), 30, new Allocates(36), new Computes(200), new Waits(500));
+        worker.spawn(new Function(), 10, new RunsProgram(500));
+        worker.spawn(function, 500, new WaitsUntil(() -> function.mostAtOnce == 500));
+        worker.finish();
+
+        atMost(1_000, function.lastEnd);
+    }
+
+    @Test
+    void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeapAtLast() {
+        worker.spawn(function, 20, new Allocates(36), new Computes(50), new WaitsUntil(() -> function.mostAtOnce == 20));
+        worker.finish();
+
+        atMost(600_000, function.lastEnd);
+    }
+
+    @Test
+    void whatOthersAllocateMeanwhileHoldsCallsBackOnlyForAMoment() {
+        worker.spawn(function, 500, new Waits(5_000));
+        worker.pass(10);
+        worker.megabytes += 600;
+        worker.finish();
+
+        atMost(3_500, function.longestDelay);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1000", "2700, 3000", "300, 2500"})
+    void aFirstBurstMeetsItsDeadline(int time, int within) {
+        worker.options = ticket -> ticket.dueAt(TimeUnit.MILLISECONDS.toNanos(within), 0);
+        worker.spawn(function, 2_000, new Waits(time));
+        worker.finish();
+
+        atMost(within, function.lastEnd);
+    }
+
+    @Test
+    void aDistantDeadlineDoesNotLiftTheLimit() {
+        worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
+        callsThatDownloadAndThenComputeFitTheHeap();
+    }
+
+    @Test
+    void aFullHeapHalvesAlsoTheCallsThatPassTheLimitUntilItIsForgotten() {
+        worker.options = Ticket::passLimit;
+        assertEquals(10, worker.queue.heapWasFull(function.profile, 20, 0));
+        worker.spawn(function, 100, new WaitsUntil(() -> function.mostAtOnce >= 100));
+        worker.pass(400);
+        assertEquals(10, function.running);
+        assertEquals("the heap was full (HYP-RUN-015)", reason());
+        worker.finish();
+
+        worker.pass(601_000);
+        worker.spawn(function, 1_000, new Waits(100));
+        assertEquals(1_000, function.running);
+    }
+
+    @Test
+    void aQuickFunctionLosesItsLimit() {
+        worker.spawn(function, 100, new Waits(1));
+        worker.finish();
+
+        assertFalse(function.profile.limit().applies());
+    }
+}

@@ -1,0 +1,213 @@
+package dev.hypha.core.internal.scheduling;
+
+import java.util.ArrayList;
+import dev.hypha.core.internal.bridge.Heap;
+import java.util.Deque;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.ArrayDeque;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+
+/// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use a
+/// pool of ten connections.
+final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
+    private static final int TICK_MILLIS = 20;
+    private static final int CONNECTIONS = 10;
+
+    sealed interface Step {}
+
+    record Waits(int millis) implements Step {}
+
+    record Computes(int millis) implements Step {}
+
+    record RunsProgram(int millis) implements Step {}
+
+    record Queries(int millis) implements Step {}
+
+    record Allocates(int megabytes) implements Step {}
+
+    record WaitsUntil(BooleanSupplier condition) implements Step {}
+
+    /// A function, and what its calls have met.
+    static final class Function {
+        final FunctionProfile profile = new FunctionProfile(false);
+        int running;
+        int mostAtOnce;
+        int longestDelay;
+        int lastEnd;
+    }
+
+    final class Call {
+        private final Function function;
+        private final Deque<Step> steps;
+        private final Ticket<Call> ticket;
+        private final int arrived = millis;
+        private double done;
+private boolean isMeasured;
+        private int megabytes;
+private long started;
+
+        private Call(Function function, List<Step> steps) {
+            this.function = function;
+            this.steps = new ArrayDeque<>(steps);
+            this.ticket = new Ticket<>(this, function.profile, new Ticket.Terms("caller", 0, millis, 0, false));
+        }
+    }
+
+    final ProcessorQueue<Call> queue;
+    private final int processors;
+    private final List<Call> running = new ArrayList<>();
+    private final Deque<Call> asked = new ArrayDeque<>();
+    private int open;
+    int millis;
+    int megabytes = 30;
+    int mostMegabytes;
+
+    /// Applied to the ticket of each new call.
+    Consumer<Ticket<Call>> options = _ -> {};
+
+    SimulatedWorker(int processors) {
+        this.processors = processors;
+        this.queue = new ProcessorQueue<>(processors, this, this);
+    }
+
+    long now() {
+        return MILLISECONDS.toNanos(millis);
+    }
+
+    void spawn(Function function, int count, Step... steps) {
+        for (int i = 0; i < count; i++) {
+            Call call = new Call(function, List.of(steps));
+            open++;
+            options.accept(call.ticket);
+            if (queue.tryStart(call.ticket, now())) {
+                start(call);
+            } else {
+                queue.enqueue(call.ticket, now());
+            }
+        }
+    }
+
+    void finish() {
+        while (open > 0) {
+            assertTrue(millis < 1_000_000, "the calls do not end");
+            pass(1);
+        }
+    }
+
+    void pass(int time) {
+        for (int i = 0; i < time; i++) {
+            millis++;
+            work();
+            if (millis % TICK_MILLIS == 0) {
+                running.stream().filter(each -> each.steps.peek() instanceof Computes).forEach(this::measure);
+                queue.sample(each -> each.steps.peek() instanceof Computes ? Activity.COMPUTES : Activity.WAITS, now());
+                queue.adjustLimits(now());
+            }
+            for (queue.advance(now()); !asked.isEmpty(); queue.advance(now())) {
+                queue.consented(asked.remove().ticket, now());
+            }
+        }
+    }
+
+    /// A node measures a call of a function that is not known to compute only when it finds it computing.
+private void measure(Call call) {
+if (!call.isMeasured) {
+call.isMeasured = true;
+call.ticket.began(call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS));
+}
+queue.watch(call.ticket, now());
+}
+
+private long busy() {
+        return running.stream().map(each -> each.steps.peek()).filter(step -> step instanceof Computes || step instanceof RunsProgram).count();
+    }
+
+    private void work() {
+        double speed = (double) processors / Math.max(processors, busy());
+        int connections = 0;
+        for (Call call : running) {
+            boolean isDone = switch (call.steps.element()) {
+                case Waits(int time) -> advance(call, 1) >= time;
+                case Computes(int time) -> advance(call, speed) >= time;
+                case RunsProgram(int time) -> advance(call, speed) >= time;
+                case Queries(int time) -> connections++ < CONNECTIONS && advance(call, 1) >= time;
+                case WaitsUntil(var condition) -> condition.getAsBoolean();
+                case Allocates(int size) -> {
+                    call.megabytes += size;
+                    megabytes += size;
+                    yield true;
+                }
+            };
+            if (isDone) {
+                call.steps.remove();
+                call.done = 0;
+            }
+        }
+        mostMegabytes = Math.max(mostMegabytes, megabytes);
+        running.removeIf(call -> call.steps.isEmpty() && end(call));
+    }
+
+    private static double advance(Call call, double time) {
+        call.done += time;
+        return call.done;
+    }
+
+    private boolean end(Call call) {
+        queue.leave(call.ticket, now());
+        megabytes -= call.megabytes;
+        call.function.running--;
+        call.function.lastEnd = millis;
+        open--;
+        return true;
+    }
+
+    @Override
+    public void start(Call call) {
+        Function function = call.function;
+        running.add(call);
+call.started = now();
+        function.mostAtOnce = Math.max(function.mostAtOnce, ++function.running);
+        function.longestDelay = Math.max(function.longestDelay, millis - call.arrived);
+        if (function.profile.computes()) {
+call.isMeasured = true;
+call.ticket.begins(now());
+}
+        if (call.ticket.turn != null) {
+            call.ticket.turn.begin(now());
+        }
+    }
+
+    @Override
+    public void reportQueued(Call call) {}
+
+    @Override
+    public void ask(Call call) {
+        asked.add(call);
+    }
+
+    @Override
+    public void offer(Object caller) {}
+
+    @Override
+    public Heap heap() {
+        return new Heap(usedHeap(), usedHeap(), 1_000L << 20);
+    }
+
+    @Override
+    public long usedHeap() {
+        return (long) megabytes << 20;
+    }
+
+    @Override
+    public Programs programsOf(FunctionProfile function) {
+        if (running.stream().noneMatch(each -> each.function.profile.equals(function) && each.steps.peek() instanceof RunsProgram)) {
+            return Programs.NONE;
+        }
+        return busy() >= processors ? Programs.USE_ALL_PROCESSORS : Programs.HAVE_ROOM;
+    }
+}
