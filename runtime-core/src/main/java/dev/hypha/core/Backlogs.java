@@ -28,7 +28,7 @@ final class Backlogs {
 
     private static final int TICKS_PER_SEARCH = 5;
 
-    /// Limits the credit that small calls have returned in advance. The [CallMemory] limits the large ones.
+    /// Limits the credit that is returned in advance: both sides keep the arguments of the calls that it lets in.
     private static final long ADVANCED_BYTES_MAX = 16 << 20;
 
     private final Connection connection;
@@ -92,9 +92,7 @@ final class Backlogs {
                 return;
             }
             if (each.state().holds(CalleeState.CREDIT)) {
-                if (each.share == null) {
-                    advanced.add(each);
-                }
+                advanced.add(each);
                 returned += each.credit;
                 Endings.free(each, CalleeState.CREDIT);
             }

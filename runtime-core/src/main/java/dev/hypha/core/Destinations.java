@@ -137,15 +137,15 @@ final class Destinations {
     /// Libraries find other nodes themselves, and a call that names its node learns that it was handed back.
     private boolean mayReturn(SpawnedCall<?> spawned) {
         Call<?> call = spawned.call();
-        return !FunctionInfo.isInternal(call.function().name())
+        return !call.placement().rejecting() && !FunctionInfo.isInternal(call.function().name())
                 && (spawned.known().tried.isEmpty()
                         || call.placement().rules().node().isEmpty())
-                && drained.anyAdmits(call.placement().rules(), node.options().placementTimeout());
+                && drained.anyAdmits(call, node.options().placementTimeout());
     }
 
     /// How much longer a call waits for a node because one that may run it has to end its drain first.
     Duration drainAhead(Call<?> call) {
-        return drained.anyAdmits(call.placement().rules(), Duration.ZERO)
+        return drained.anyAdmits(call, Duration.ZERO)
                 ? node.options().drainTimeout()
                 : Duration.ZERO;
     }
@@ -299,7 +299,7 @@ final class Destinations {
     private synchronized NodesView<Destination> rebuilt() {
         NodesView<Destination> fresh = view.next(source.get());
         drained.update(
-                fresh.candidates().stream().map(Destination::info).toList(),
+                fresh.candidates().stream().map(each -> new DrainedNodes.Worker(each.info(), each.abilities)).toList(),
                 node.options().placementTimeout());
         view = fresh;
         return fresh;

@@ -63,7 +63,7 @@ final class OutgoingCalls {
         this.node = node;
         this.link = link;
         this.connection = link.connection();
-        this.heldBack = new HeldBack(ManagedConnection.of(connection).flow().queuedMax());
+        this.heldBack = new HeldBack(ManagedConnection.of(connection));
         this.results = new IncomingResults(node, link.peerId());
     }
 
@@ -310,7 +310,7 @@ final class OutgoingCalls {
         if ((frame.flags() & ControlFlags.BACKLOG_HOLDS) != 0) {
             heldBack.hold(frame.id());
         } else {
-            heldBack.release(frame.id()).forEach(connection::send);
+            heldBack.release(frame.id());
         }
     }
 
@@ -325,9 +325,7 @@ final class OutgoingCalls {
                 call.attemptFailed(link.unanswered(call, reason), link);
             }
         }
-        for (long kind : heldBack.kinds()) {
-            heldBack.release(kind).forEach(each -> each.dropped(reason));
-        }
+        heldBack.close().forEach(each -> each.dropped(reason));
         nested.values().forEach(SpawnedCall::nestedEnded);
         nested.clear();
     }

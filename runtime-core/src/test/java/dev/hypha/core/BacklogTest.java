@@ -1,5 +1,8 @@
 package dev.hypha.core;
 
+import java.util.stream.IntStream;
+import dev.hypha.annotations.DistributedFunction;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,15 +34,22 @@ class BacklogTest {
     private static final int BYTES = 10_000;
     private static final int WINDOW_CALLS = 32;
     private static final int QUEUED_CALLS = 200;
-    private static final Placement GPU = Placement.ANY.requiring("gpu", 1);
+    private static final AtomicLong STARTS = new AtomicLong();
+private static final Placement GPU = Placement.ANY.requiring("gpu", 1);
 
     private final Node worker = TestNodes.node("worker", transport(), Map.of("gpu", 1L));
     private final Node client = TestNodes.node(TestNodes.CLIENT, transport(), NodeOptions.DEFAULT);
-    private final List<JoinHandle<byte[]>> backlog = new CopyOnWriteArrayList<>();
+    private final List<JoinHandle<Long>> backlog = new CopyOnWriteArrayList<>();
     private final JoinHandle<Void> holder =
             worker.spawn(TestFunctionsCalls.sleep(600_000).on(GPU));
 
-    private static Transport transport() {
+    /// Returns the number of its start.
+@DistributedFunction
+static long render(byte[] scene) {
+return STARTS.incrementAndGet();
+}
+
+private static Transport transport() {
         return Transports.open(
                 TransportOptions.builder()
                         .windowBytes(WINDOW_CALLS * BYTES)
@@ -57,7 +67,7 @@ class BacklogTest {
 
     private void spawn(int count) {
         for (int i = 0; i < count; i++) {
-            backlog.add(client.spawn(TestFunctionsCalls.echo(new byte[BYTES]).on(GPU)));
+            backlog.add(client.spawn(BacklogTestCalls.render(new byte[BYTES]).on(GPU)));
         }
     }
 
@@ -66,9 +76,11 @@ class BacklogTest {
         try (worker;
                 client) {
             holder.cancel();
-            for (JoinHandle<byte[]> each : backlog) {
-                assertEquals(BYTES, each.join().length);
-            }
+            long last = 0;
+for (JoinHandle<Long> each : backlog) {
+assertTrue(each.join() > last, "they start in their order");
+last = each.join();
+}
             Await.until(() -> NodeBridge.of(worker).held().isEmpty()
                     && NodeBridge.of(client).held().isEmpty());
         }
@@ -86,7 +98,7 @@ class BacklogTest {
 
     @Test
     void aCancelledCallThatIsNotWrittenEndsAtOnce() throws InterruptedException {
-        JoinHandle<byte[]> last = backlog.removeLast();
+        JoinHandle<Long> last = backlog.removeLast();
         last.cancel();
 
         assertEquals(
@@ -105,4 +117,18 @@ class BacklogTest {
         holder.cancel();
         loop.join();
     }
+
+@Test
+void largeCallsOfManyKindsGetLimitedCredit() throws InterruptedException {
+List<JoinHandle<Long>> large = new CopyOnWriteArrayList<>();
+Thread loop = Thread.startVirtualThread(() -> IntStream.rangeClosed(1, 8).forEach(priority -> large.add(client.spawn(BacklogTestCalls.render(new byte[6 << 20]).on(GPU).priority(priority)))));
+Await.until(() -> worker.parts().executions().all().stream().anyMatch(each -> each.priority() == 4 && each.ageMillis() > 600));
+
+assertEquals(WINDOW_CALLS + 4, worker.parts().executions().reservations().queued());
+holder.cancel();
+loop.join();
+for (JoinHandle<Long> each : large) {
+each.join();
+}
+}
 }

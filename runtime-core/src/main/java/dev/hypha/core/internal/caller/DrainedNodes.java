@@ -1,5 +1,7 @@
 package dev.hypha.core.internal.caller;
 
+import dev.hypha.Call;
+import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
@@ -13,28 +15,32 @@ import org.jspecify.annotations.Nullable;
 
 /// The workers that drain, or have just left after a drain. They may be restarting. Thread safe.
 public final class DrainedNodes {
-    /// The nodes as they would be after their return.
-    private final Map<NodeId, NodeInfo> nodes = new HashMap<>();
+    /// A node, and the functions that it can run.
+public record Worker(NodeInfo info, Abilities abilities) {}
+
+/// The nodes as they would be after their return.
+    private final Map<NodeId, Worker> nodes = new HashMap<>();
 
     private final Map<NodeId, Long> leftNanos = new HashMap<>();
 
     /// Learns from the present nodes.
     ///
     /// @param kept how long a node that has left is remembered
-    public synchronized void update(List<NodeInfo> present, Duration kept) {
+    public synchronized void update(List<Worker> present, Duration kept) {
         long now = System.nanoTime();
         nodes.keySet().forEach(each -> leftNanos.putIfAbsent(each, now));
-        for (NodeInfo each : present) {
+        for (Worker worker : present) {
+NodeInfo each = worker.info;
             if (each.state() == NodeInfo.State.DRAINING) {
                 nodes.put(
                         each.id(),
-                        new NodeInfo(
+                        new Worker(new NodeInfo(
                                 each.id(),
                                 each.labels(),
                                 each.taints(),
                                 each.runsCalls(),
                                 false,
-                                NodeInfo.State.ACTIVE));
+                                NodeInfo.State.ACTIVE), worker.abilities));
                 leftNanos.remove(each.id());
             } else if (each.state() == NodeInfo.State.ACTIVE) {
                 nodes.remove(each.id());
@@ -45,8 +51,8 @@ public final class DrainedNodes {
     }
 
     /// Whether a node that drains, or has left within some time, would admit a call.
-    public synchronized boolean anyAdmits(Placement.Rules rules, Duration within) {
-        return nodes.values().stream().anyMatch(each -> isRecent(each.id(), within) && Placer.admits(each, rules));
+    public synchronized boolean anyAdmits(Call<?> call, Duration within) {
+        return nodes.values().stream().anyMatch(each -> isRecent(each.info.id(), within) && Placer.admits(each.info, call.placement().rules()) && (call.unit().isPresent() || each.abilities.lacking(call.function().id()) == null));
     }
 
     private boolean isRecent(NodeId node, Duration within) {

@@ -1,15 +1,18 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.spi.internal.NodeThread;
-import dev.hypha.transport.OutgoingFrame;
-import java.util.Collection;
+import dev.hypha.transport.internal.ManagedConnection;
+import dev.hypha.transport.FrameWriter;
+import java.util.Map;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import dev.hypha.transport.OutgoingFrame;
+import dev.hypha.spi.internal.NodeThread;
 import org.jspecify.annotations.Nullable;
+import java.util.SequencedMap;
+import dev.hypha.transport.CloseReason;
 
-/// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. Thread
-/// safe.
+/// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. The calls
+/// of a kind keep their order. Thread safe.
 public final class HeldBack {
     /// What a call takes besides its encoded arguments.
     private static final int CALL_BYTES = 256;
@@ -17,78 +20,142 @@ public final class HeldBack {
     /// Further kinds are not held, so that a faulty callee cannot fill the memory.
     private static final int KINDS_MAX = 4 * 1024;
 
+    private final ManagedConnection connection;
     private final long bytesMax;
-
-    /// For each kind that is held, its calls in their order, with their sizes.
-    private final Map<Long, Map<OutgoingFrame, Long>> kinds = new LinkedHashMap<>();
-
+    private final Map<Long, Line> lines = new LinkedHashMap<>();
     private volatile boolean holding;
     private long bytes;
 
-    /// Creates an empty one.
-    ///
-    /// @param bytesMax from where on spawning threads wait
-    public HeldBack(long bytesMax) {
-        this.bytesMax = bytesMax;
+    /// The call that has just left its line. Used by the thread that has the right to write.
+    private @Nullable OutgoingFrame passing;
+
+    /// The calls of one kind, with their sizes. After its release it stands for them in the connection's queue: it
+    /// writes the first one, and queues again.
+    private final class Line implements OutgoingFrame {
+        private final long kind;
+        private final SequencedMap<OutgoingFrame, Long> calls = new LinkedHashMap<>();
+        private boolean isHeld;
+        private boolean isQueued;
+        private @Nullable OutgoingFrame written;
+
+        Line(long kind) {
+            this.kind = kind;
+        }
+
+        @Override
+        public void writeTo(FrameWriter out) {
+            @Nullable OutgoingFrame call = next(this);
+            written = call;
+            if (call != null) {
+                connection.sendWithoutWaiting(this);
+                passing = call;
+                try {
+                    call.writeTo(out);
+                } finally {
+                    passing = null;
+                }
+            }
+        }
+
+        @Override
+        public void dropped(CloseReason reason) {
+            if (written != null && reason.kind() == CloseReason.Kind.UNENCODABLE) {
+                written.dropped(reason);
+            }
+        }
     }
 
-    /// Whether any kind is held. This is all that most calls ask.
+    public HeldBack(ManagedConnection connection) {
+        this.connection = connection;
+        this.bytesMax = connection.flow().queuedMax();
+    }
+
+    /// Whether any kind is held, or still has calls here. This is all that most calls ask.
     public boolean isHolding() {
         return holding;
     }
 
     public synchronized void hold(long kind) {
-        if (kinds.size() < KINDS_MAX) {
-            kinds.putIfAbsent(kind, new LinkedHashMap<>());
+        if (lines.size() < KINDS_MAX) {
+            lines.computeIfAbsent(kind, Line::new).isHeld = true;
+            holding = true;
         }
-        holding = true;
     }
 
-    /// Keeps a call, if its kind is held.
+    /// Sends the calls of a kind.
+    public void release(long kind) {
+        @Nullable Line line;
+        synchronized (this) {
+            line = lines.get(kind);
+            if (line == null) {
+                return;
+            }
+            line.isHeld = false;
+            if (line.isQueued) {
+                return;
+            }
+            line.isQueued = true;
+        }
+        connection.sendWithoutWaiting(line);
+    }
+
+    /// Keeps a call that is about to be written, if its kind is held or has earlier calls here.
     public synchronized boolean takes(long kind, OutgoingFrame call) {
-        @Nullable Map<OutgoingFrame, Long> calls = kinds.get(kind);
-        if (calls != null) {
-            long size = (long) CALL_BYTES + call.queuedBytes();
-            calls.put(call, size);
-            bytes += size;
+        @Nullable Line line = lines.get(kind);
+        if (line == null || call.equals(passing)) {
+            return false;
         }
-        return calls != null;
+        long size = (long) CALL_BYTES + call.queuedBytes();
+        line.calls.put(call, size);
+        bytes += size;
+        return true;
     }
 
-    /// Forgets a call that has ended.
-    public synchronized void remove(long kind, OutgoingFrame call) {
-        @Nullable Map<OutgoingFrame, Long> calls = kinds.get(kind);
-        if (calls != null && calls.remove(call) instanceof Long size) {
-            bytes -= size;
+    private synchronized @Nullable OutgoingFrame next(Line line) {
+        if (line.isHeld) {
+            line.isQueued = false;
+            return null;
+        }
+        if (line.calls.isEmpty()) {
+            lines.remove(line.kind);
+            holding = !lines.isEmpty();
             notifyAll();
+            return null;
+        }
+        OutgoingFrame first = line.calls.sequencedKeySet().getFirst();
+        remove(line.kind, first);
+        return first;
+    }
+
+    /// Forgets a call, if it is here.
+    public synchronized void remove(long kind, OutgoingFrame call) {
+        @Nullable Line line = lines.get(kind);
+        @Nullable Long size = line == null ? null : line.calls.remove(call);
+        if (size != null) {
+            bytes -= size;
+            if (bytes <= bytesMax / 2) {
+                notifyAll();
+            }
         }
     }
 
-    /// Stops holding a kind.
-    ///
-    /// @return its calls
-    public synchronized Collection<OutgoingFrame> release(long kind) {
-        Map<OutgoingFrame, Long> calls = kinds.getOrDefault(kind, Map.of());
-        Collection<OutgoingFrame> released = calls.keySet();
-        bytes -= calls.values().stream().mapToLong(Long::longValue).sum();
-        kinds.remove(kind);
-        holding = !kinds.isEmpty();
-        notifyAll();
-        return released;
-    }
-
-    public synchronized List<Long> kinds() {
-        return List.copyOf(kinds.keySet());
-    }
-
-    /// Waits while a kind is held and too much is kept. An interrupt ends the wait, and stays set.
+    /// Waits while a kind has calls here, and too much is unwritten. An interrupt ends the wait, and stays set.
     public synchronized void awaitRoom(long kind) {
         try {
-            while (bytes > bytesMax && kinds.containsKey(kind) && !NodeThread.isCurrent()) {
+            while (bytes + connection.flow().queued() > bytesMax && bytes > 0 && lines.containsKey(kind) && !NodeThread.isCurrent()) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// Removes all calls, because the connection has closed.
+    public synchronized List<OutgoingFrame> close() {
+        List<OutgoingFrame> all = lines.values().stream().flatMap(line -> line.calls.keySet().stream()).toList();
+        lines.clear();
+        holding = false;
+        notifyAll();
+        return all;
     }
 }
