@@ -75,6 +75,10 @@ final class Admission {
     void admitOwn(LocalExecution execution) {
         Gate.Entry entry = admit(execution);
         while (entry == Gate.Entry.FULL && execution.demands().resources().isEmpty()) {
+            if (execution.isStopping()) {
+                Endings.fail(execution, Stops.failure(execution, false));
+                return;
+            }
             if (NodeThread.isCurrent()) {
                 Thread.startVirtualThread(() -> admitOwn(execution));
                 return;
@@ -127,7 +131,7 @@ final class Admission {
         boolean interrupted = false;
         while (true) {
             try {
-                executions.gate().awaitRoom();
+                executions.gate().awaitRoom(execution);
                 break;
             } catch (InterruptedException e) {
                 interrupted = true;

@@ -329,10 +329,13 @@ public final class Gate<C extends QueuedCall> {
     }
 
     /// Waits until the queue has room.
-    public void awaitRoom() throws InterruptedException {
+    /// It also returns when the call must stop.
+    public void awaitRoom(C execution) throws InterruptedException {
         synchronized (room) {
             someoneWaitsForRoom = true;
-            while (counters.get(QUEUED) >= queueLimit - lent() && running() >= limit) {
+            while (counters.get(QUEUED) >= queueLimit - lent()
+                    && running() >= limit
+                    && !execution.state().isStopping()) {
                 room.wait(ROOM_LOOK_MILLIS);
             }
         }
