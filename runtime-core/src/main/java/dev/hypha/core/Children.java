@@ -134,7 +134,8 @@ final class Children {
     }
 
     private synchronized void settled() {
-        if (--unsettled == 0 && whenSettled instanceof Runnable action) {
+        @Nullable Runnable action = whenSettled;
+if (--unsettled == 0 && action != null) {
             whenSettled = null;
             Thread.startVirtualThread(action);
         }

@@ -37,7 +37,8 @@ final class Endings {
         if (call.state().end()) {
             report(call, null, why);
             free(call, CalleeState.ENTRY | CalleeState.SLOT);
-            if (call.familyOrNull() instanceof Family members) {
+            @Nullable Family members = call.familyOrNull();
+if (members != null) {
                 Thread.startVirtualThread(members::end); // it may have to wait for room in a connection
             }
             call.node.executions().processors().abandoned(call);
@@ -121,7 +122,8 @@ executions.processors().leave(call);
         if (call.isStarted() || !TaskHistory.isRefusal(failure)) {
             node.taskEvents().tell(failure == null ? TaskEvent.Kind.COMPLETED : TaskEvent.Kind.FAILED, call, failure);
         }
-        if (call.observer() instanceof ExecutionObserver observer) {
+        @Nullable ExecutionObserver observer = call.observer();
+if (observer != null) {
             observer.ended(failure);
         }
     }

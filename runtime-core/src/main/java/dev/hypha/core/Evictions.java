@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import org.jspecify.annotations.Nullable;
 import dev.hypha.Cancellation;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
@@ -51,7 +52,8 @@ final class Evictions {
         if (nanos <= 0) {
             evict(execution, "node " + node + " has the taint " + reason(now, demands));
         } else if (nanos == Long.MAX_VALUE) {
-            if (execution.familyOrNull() instanceof Family members) {
+            @Nullable Family members = execution.familyOrNull();
+if (members != null) {
                 members.evictNever();
             }
         } else {

@@ -216,7 +216,8 @@ boolean hasEndedOwnWork;
     /// @param caller the position of the caller in a trace
     final void arrived(BoundFunctions.Entry function, @Nullable TraceContext caller) {
         ungated = !function.needsSlot();
-        if (node.events().listeners() instanceof Listeners listeners) {
+        @Nullable Listeners listeners = node.events().listeners();
+if (listeners != null) {
             observer = listeners.arrived(function(), this, caller);
         }
     }
@@ -314,11 +315,13 @@ boolean hasEndedOwnWork;
 
     /// Whether the function waits for another call, or did so a moment ago.
     final boolean isBlocked() {
-        return family instanceof Family members && members.isWaiting();
+        @Nullable Family members = family;
+return members != null && members.isWaiting();
     }
 
     final boolean hasChildren() {
-        return family instanceof Family members && !members.children().isEmpty();
+        @Nullable Family members = family;
+return members != null && !members.children().isEmpty();
     }
 
     @Override
@@ -332,7 +335,8 @@ boolean hasEndedOwnWork;
 
     /// The children and listeners of this execution, created on first use.
     final Family family() {
-        if (family instanceof Family existing) {
+        @Nullable Family existing = family;
+if (existing != null) {
             return existing;
         }
         synchronized (this) {

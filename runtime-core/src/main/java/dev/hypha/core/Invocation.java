@@ -149,7 +149,8 @@ final class Invocation {
             return new Thrown(thrown);
         } finally {
             Sampling.leavesFunction(call);
-            if (call.familyOrNull() instanceof Family members) {
+            @Nullable Family members = call.familyOrNull();
+if (members != null) {
                 members.end();
             }
             if (!call.isInline()) {

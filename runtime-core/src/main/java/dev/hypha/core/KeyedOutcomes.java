@@ -71,7 +71,8 @@ final class KeyedOutcomes {
     ///
     /// @return true if it waited until now
     synchronized boolean remove(Execution follower) {
-        return running.get(keyOf(follower)) instanceof Run run
+        @Nullable Run run = running.get(keyOf(follower));
+return run != null
                 && run.followers.remove(follower)
                 && follower.state().leave(Wait.KEY);
     }
@@ -98,7 +99,8 @@ final class KeyedOutcomes {
     }
 
     private synchronized boolean runsKey(Execution call) {
-        return running.get(keyOf(call)) instanceof Run run && run.first.equals(call);
+        @Nullable Run run = running.get(keyOf(call));
+return run != null && run.first.equals(call);
     }
 
     private void failed(Execution first, Failure failure) {

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import org.jspecify.annotations.Nullable;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.callee.ChildPrograms;
 import java.util.HashMap;
@@ -59,7 +60,8 @@ if (functions.isEmpty() || now - lastNanos < PERIOD_NANOS) {
         Map<FunctionProfile, Integer> stacks = new HashMap<>();
         
         node.executions().forEachAdmitted(call -> {
-            if (call.turn != null && call.isInFunction() && functions.contains(call.profile()) && call.thread() instanceof Thread thread
+            @Nullable Thread thread = call.thread();
+if (call.turn != null && call.isInFunction() && functions.contains(call.profile()) && thread != null
                     && stacks.merge(call.profile(), 1, Integer::sum) <= STACKS && JvmReadings.OF_THIS_JVM.waitsForProgram(thread)) {
                 withPrograms.put(call.profile(), now);
             }

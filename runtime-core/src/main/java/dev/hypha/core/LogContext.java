@@ -64,7 +64,8 @@ final class LogContext {
         MDC.put(FUNCTION, execution.function().name());
         MDC.put(NODE, execution.node().name());
         execution.name().ifPresent(name -> MDC.put(CALL, name));
-        if (execution.observer() instanceof ExecutionObserver observer) {
+        @Nullable ExecutionObserver observer = execution.observer();
+if (observer != null) {
             observer.traceContext().ifPresent(trace -> MDC.put(TRACE, trace.traceId()));
         }
         try {

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import java.util.Optional;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.CallerState;
@@ -295,13 +296,14 @@ final class OutgoingCalls {
     void onNested(IncomingFrame frame) {
         long id = frame.id();
         if (NestedFrame.read(frame).remain()) {
-            if (calls.get(id) instanceof SpawnedCall<?> call
+            @Nullable SpawnedCall<?> call = calls.get(id);
+if (call != null
                     && !nested.containsKey(id)
                     && call.wins(Event.NESTED_REMAIN, link)) {
                 nested.put(id, call);
             }
-        } else if (nested.remove(id) instanceof SpawnedCall<?> call) {
-            call.nestedEnded();
+        } else {
+Optional.ofNullable(nested.remove(id)).ifPresent(SpawnedCall::nestedEnded);
         }
         connection.consumed(frame.size());
     }

@@ -156,7 +156,9 @@ slowStart = enabled;
 
 /// Moves the turn from the ticket to the call. If that was all it had asked for, it runs without the ticket.
 private void takeTurn(Execution call, FunctionProfile function) {
-if (call.ticket instanceof Ticket<Execution> ticket && ticket.takeTurn() instanceof ConcurrencyLimit.Turn turn) {
+@Nullable Ticket<Execution> ticket = call.ticket;
+ConcurrencyLimit.@Nullable Turn turn = ticket == null ? null : ticket.takeTurn();
+if (turn != null) {
 call.turn = turn;
 if (!function.computes() && call.declaredProcessors() == 0) {
 function.countCall();
@@ -167,7 +169,8 @@ leave(call);
 
 /// Passes the turn of a call on, because its function has ended or waits for other calls.
 void endTurn(Execution call) {
-if (call.turn instanceof ConcurrencyLimit.Turn turn) {
+ConcurrencyLimit.@Nullable Turn turn = call.turn;
+if (turn != null) {
 call.turn = null;
 turn.end(System.nanoTime());
 if (call.profile().hasWaiting() && (call.ticket == null || call.isInFunction())) { // else its processor follows

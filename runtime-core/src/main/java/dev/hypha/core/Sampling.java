@@ -16,10 +16,12 @@ private Sampling() {}
 
     /// Called when the arguments are decoded. That is slow the first time, and says nothing about the function.
     static void entersFunction(Execution call) {
-        if (call.ticket instanceof Ticket<Execution> held) {
+        @Nullable Ticket<Execution> held = call.ticket;
+if (held != null) {
             held.begins(System.nanoTime());
         }
-        if (call.turn instanceof ConcurrencyLimit.Turn turn) {
+        ConcurrencyLimit.@Nullable Turn turn = call.turn;
+if (turn != null) {
 turn.begin(System.nanoTime());
 }
 call.inFunction(true);

@@ -149,7 +149,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         }
         if (CallerState.isSettled(after)) {
             target = null; // else a handle would keep the thread of its call in memory
-            if (extras instanceof SpawnExtras more) {
+            @Nullable SpawnExtras more = extras;
+if (more != null) {
                 more.settled();
             }
         }
@@ -260,7 +261,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     void expire() {
         long before = apply(Event.EXPIRE, new Failure.TimedOut(Failure.TimedOut.Phase.PLACING, timeout()));
-        if (stopAttempt(before, ControlFlags.CANCEL_EXPIRED) instanceof LocalExecution here) {
+        @Nullable LocalExecution here = stopAttempt(before, ControlFlags.CANCEL_EXPIRED);
+if (here != null) {
             here.expire();
         }
     }
@@ -300,7 +302,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
             parent.family().children().remove(this);
         }
         SpawnArguments.release(this);
-        if (extras instanceof SpawnExtras more) {
+        @Nullable SpawnExtras more = extras;
+if (more != null) {
             node.dispatcher().pending().remove(this);
             leaveNode();
             more.leaveDomain();

@@ -64,7 +64,7 @@ public final class SpawnExtras {
     /// Whether the call has come back because its node drains or was lost.
     public volatile boolean needsSuccessor;
 
-    /// Whether the [Balancing] has had the call.
+    /// Whether the balancing of processors has had the call.
     public volatile boolean isBalanced;
 
     /// The node for which the call was taken back.
@@ -190,7 +190,8 @@ public final class SpawnExtras {
     /// @param state the state that the event replaces
     /// @param failure what has happened to the last attempt
     public Failure outcome(CallerState.Event event, long state, Failure failure) {
-        if (lastRun instanceof Failure ran) {
+        @Nullable Failure ran = lastRun;
+if (ran != null) {
             return afterRun(ran, failure);
         }
         if (event == CallerState.Event.EXPIRE && CallerState.mayHaveRun(state)) {

@@ -109,7 +109,8 @@ return taken;
 }
 
 void endTurn(long now) {
-if (takeTurn() instanceof ConcurrencyLimit.Turn taken) {
+ConcurrencyLimit.@Nullable Turn taken = takeTurn();
+if (taken != null) {
 taken.end(now);
 }
 }
