@@ -36,7 +36,8 @@ public sealed interface Failure {
 
         @Override
         public String message() {
-            return "the function threw " + thrown.headline() + " on node " + node;
+            String advice = thrown.isOrWasCausedBy(OutOfMemoryError.class.getName()) && !thrown.message().contains("maxPerNode") ? "; declare its memory or maxPerNode, or give the node more memory" : "";
+return "the function threw " + thrown.headline() + " on node " + node + advice;
         }
 
         @Override

@@ -105,6 +105,7 @@ volatile ConcurrencyLimit.@Nullable Turn turn;
     boolean seenComputing;
     boolean seenWaiting;
     boolean sawFullHeap;
+boolean wasCrowded;
 boolean hasEndedOwnWork;
 
     Execution(NodeParts node, Unit unit) {

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.CallFailedException;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
@@ -21,22 +22,23 @@ final class FullHeap {
     private static final Logger LOG = NodeLog.of(FullHeap.class);
     private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final NodeParts node;
+        /// The limit halves each time, so a call that fails so often is too large by itself.
+    private static final int RUNS_AGAIN_MAX = 8;
+
+private final NodeParts node;
     private long silentUntilNanos = System.nanoTime();
 
     FullHeap(NodeParts node) {
         this.node = node;
     }
 
-    static boolean isCauseOf(Failure failure) {
-        return failure instanceof Failure.Threw threw && isOrCaused(threw.thrown());
-    }
 
-    private static boolean isOrCaused(ThrowableData thrown) {
+    /// The failure of a nested call is about the heap of its own node, which has dealt with it.
+static boolean isCauseOf(ThrowableData thrown) {
         return (thrown.isA("java.lang.OutOfMemoryError")
                         && (thrown.headline().contains("Java heap space")
                                 || thrown.headline().contains("GC overhead")))
-                || thrown.cause().filter(FullHeap::isOrCaused).isPresent();
+                || (!thrown.isA(CallFailedException.class.getName()) && thrown.cause().filter(FullHeap::isCauseOf).isPresent());
     }
 
     
@@ -66,7 +68,10 @@ turn.end(now);
 }
         Map<FunctionProfile, List<Execution>> functions =
                 running.stream().collect(Collectors.groupingBy(Execution::profile));
-        running.forEach(each -> each.sawFullHeap = true);
+        functions.values().forEach(calls -> calls.forEach(each -> {
+each.sawFullHeap = true;
+each.wasCrowded = each.attempt() <= (calls.size() > 1 ? RUNS_AGAIN_MAX : 1); // other functions are to blame only once
+}));
         Map<String, Integer> limits = new TreeMap<>();
         functions.forEach((function, calls) -> limits.put(
                 calls.getFirst().function().name(),

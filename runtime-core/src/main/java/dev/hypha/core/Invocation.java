@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.callee.CallRefusedException;
@@ -89,8 +90,9 @@ final class Invocation {
     private static String endWith(Execution call, Throwable thrown) {
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);
-        if (FullHeap.isCauseOf(failure)) {
-            call.node.executions().processors().heapWasFull(call);
+        if (failure instanceof Failure.Threw threw && FullHeap.isCauseOf(threw.thrown())) {
+call.node.executions().processors().heapWasFull(call);
+failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
         }
         return Endings.end(call, null, failure);
     }

@@ -47,17 +47,6 @@ long usedHeap() {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    /// The bytes of the heap without its newest objects, most of which are garbage. Only their pools have no threshold.
-    long liveHeap() {
-        long bytes = 0;
-        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            if (pool.getType() == MemoryType.HEAP) {
-                @Nullable MemoryUsage usage = pool.isUsageThresholdSupported() && !pool.getName().contains("Young") ? pool.getUsage() : pool.getCollectionUsage();
-                bytes += usage == null ? 0 : usage.getUsed();
-            }
-        }
-        return bytes;
-    }
 
     /// Whether a thread waits for a child process, or for its output.
     boolean waitsForProgram(Thread thread) {

@@ -104,7 +104,7 @@ final class LibraryCallHost implements CallHost {
     public boolean isRetried(Call<?> call, Failure.Threw failure, int made) {
         boolean repeatable = call.function().traits().idempotent();
         return RetryDecision.of(failure, new RetryDecision.Attempt(call.retries(), repeatable, made, 0))
-                == RetryDecision.AGAIN;
+                != RetryDecision.OUTCOME;
     }
 
     @Override

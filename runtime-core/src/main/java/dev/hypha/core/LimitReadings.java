@@ -1,10 +1,10 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.bridge.Heap;
 import org.jspecify.annotations.Nullable;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.callee.ChildPrograms;
 import java.util.HashMap;
-import dev.hypha.core.internal.bridge.Heap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -36,8 +36,8 @@ private final Map<FunctionProfile, Long> withPrograms = new HashMap<>();
     }
 
     @Override
-    public Heap heap() {
-        return new Heap(JvmReadings.OF_THIS_JVM.liveHeap(), usedHeap(), Runtime.getRuntime().maxMemory());
+    public HeapBytes heap() {
+        return new HeapBytes(Heap.survivingBytes(), usedHeap(), Runtime.getRuntime().maxMemory());
     }
 
     @Override

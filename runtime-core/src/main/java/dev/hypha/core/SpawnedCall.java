@@ -436,7 +436,7 @@ if (more != null) {
 
     /// Whether another attempt may follow one that has run on this node.
     boolean mayRunAgain() {
-        return call().options().retry().attempts() > 1 && isIdempotent();
+        return isIdempotent();
     }
 
     boolean hasKey() {

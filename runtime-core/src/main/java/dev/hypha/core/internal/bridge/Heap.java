@@ -1,5 +1,7 @@
 package dev.hypha.core.internal.bridge;
 
+import java.util.Objects;
+import java.lang.management.MemoryUsage;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -8,11 +10,15 @@ import java.util.List;
 /// How full the heap of this JVM is, without the young objects, most of which are garbage.
 public final class Heap {
     /// Pools of young objects have no thresholds.
-    private static final List<MemoryPoolMXBean> OLD = ManagementFactory.getMemoryPoolMXBeans().stream()
-            .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
-            .toList();
+    private static final List<MemoryPoolMXBean> OLD = pools(true);
 
-    private Heap() {}
+private static final List<MemoryPoolMXBean> YOUNG = pools(false);
+
+private Heap() {}
+
+private static List<MemoryPoolMXBean> pools(boolean withThreshold) {
+return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() == withThreshold).toList();
+}
 
     /// The bytes of old objects. Garbage among them counts, because the collection that would tell them apart may come
     /// only when the heap is full.
@@ -20,7 +26,12 @@ public final class Heap {
         return OLD.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
     }
 
-    /// Whether old objects take more than half of the heap.
+    /// The bytes of old objects, and of the young ones that have survived the last collection.
+public static long survivingBytes() {
+return oldBytes() + YOUNG.stream().map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed).sum();
+}
+
+/// Whether old objects take more than half of the heap.
     public static boolean isShort() {
         return oldBytes() > Runtime.getRuntime().maxMemory() / 2;
     }

@@ -241,7 +241,7 @@ return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STE
 
     private void adjust(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
         boolean isReached = Math.max(peak, running) >= calls;
-        Readings.Heap bytes = readings.heap();
+        Readings.HeapBytes bytes = readings.heap();
         if (isReached || function.waiting > 0) {
             reached = renewed = now;
         } else if (now - reached >= FORGOTTEN_NANOS) {

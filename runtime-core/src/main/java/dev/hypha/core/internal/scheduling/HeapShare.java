@@ -11,7 +11,7 @@ final class HeapShare {
     private static final double SHARE_MAX = 0.85;
     private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private Readings.Heap heap = new Readings.Heap(0, 0, 1);
+    private Readings.HeapBytes heap = new Readings.HeapBytes(0, 0, 1);
     private long liveBefore;
     private long usedBefore;
     private int calls;
@@ -31,7 +31,7 @@ final class HeapShare {
     }
 
     /// @param running the most calls that have run at once since the last reading
-    void read(Readings.Heap now, int running) {
+    void read(Readings.HeapBytes now, int running) {
         heap = now;
         liveBefore = Math.min(liveBefore, now.live());
         usedBefore = Math.min(usedBefore, now.used());

@@ -6,7 +6,7 @@ public interface Readings {
     ///
     /// @param live those outside the area for new objects; it may be late, and include garbage
     /// @param used all that are not free
-    record Heap(long live, long used, long max) {}
+    record HeapBytes(long live, long used, long max) {}
 
     /// The state of the programs for which the calls of a function wait.
     enum Programs {
@@ -17,9 +17,9 @@ public interface Readings {
         USE_ALL_MEMORY
     }
 
-    Heap heap();
+    HeapBytes heap();
 
-/// The same as [Heap#used], but cheap enough for the first call of a function.
+/// The same as [HeapBytes#used], but cheap enough for the first call of a function.
 long usedHeap();
 
     Programs programsOf(FunctionProfile function);

@@ -1,7 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
+import dev.hypha.core.Programs;
 import java.util.ArrayList;
-import dev.hypha.core.internal.bridge.Heap;
 import java.util.Deque;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.function.Consumer;
@@ -194,8 +194,8 @@ call.ticket.begins(now());
     public void offer(Object caller) {}
 
     @Override
-    public Heap heap() {
-        return new Heap(usedHeap(), usedHeap(), 1_000L << 20);
+    public HeapBytes heap() {
+        return new HeapBytes(usedHeap(), usedHeap(), 1_000L << 20);
     }
 
     @Override
