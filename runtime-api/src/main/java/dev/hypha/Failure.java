@@ -36,8 +36,11 @@ public sealed interface Failure {
 
         @Override
         public String message() {
-            String advice = thrown.isOrWasCausedBy(OutOfMemoryError.class.getName()) && !thrown.message().contains("maxPerNode") ? "; declare its memory or maxPerNode, or give the node more memory" : "";
-return "the function threw " + thrown.headline() + " on node " + node + advice;
+            String advice = thrown.isOrWasCausedBy(OutOfMemoryError.class.getName())
+                            && !thrown.message().contains("maxPerNode")
+                    ? "; declare its memory or maxPerNode, or give the node more memory"
+                    : "";
+            return "the function threw " + thrown.headline() + " on node " + node + advice;
         }
 
         @Override

@@ -280,7 +280,7 @@ final class Admission {
             lends = members.beginsToWait() && execution.state().release(CalleeState.SLOT) != 0;
         }
         if (lends) {
-Sampling.endsOwnWork(execution);
+            Sampling.endsOwnWork(execution);
             executions.gate().leave();
         }
     }

@@ -135,7 +135,7 @@ final class Children {
 
     private synchronized void settled() {
         @Nullable Runnable action = whenSettled;
-if (--unsettled == 0 && action != null) {
+        if (--unsettled == 0 && action != null) {
             whenSettled = null;
             Thread.startVirtualThread(action);
         }

@@ -137,7 +137,8 @@ final class Destinations {
     /// Libraries find other nodes themselves, and a call that names its node learns that it was handed back.
     private boolean mayReturn(SpawnedCall<?> spawned) {
         Call<?> call = spawned.call();
-        return !call.placement().rejecting() && !FunctionInfo.isInternal(call.function().name())
+        return !call.placement().rejecting()
+                && !FunctionInfo.isInternal(call.function().name())
                 && (spawned.known().tried.isEmpty()
                         || call.placement().rules().node().isEmpty())
                 && drained.anyAdmits(call, node.options().placementTimeout());
@@ -145,9 +146,7 @@ final class Destinations {
 
     /// How much longer a call waits for a node because one that may run it has to end its drain first.
     Duration drainAhead(Call<?> call) {
-        return drained.anyAdmits(call, Duration.ZERO)
-                ? node.options().drainTimeout()
-                : Duration.ZERO;
+        return drained.anyAdmits(call, Duration.ZERO) ? node.options().drainTimeout() : Duration.ZERO;
     }
 
     /// The units that the nodes offer.
@@ -299,7 +298,9 @@ final class Destinations {
     private synchronized NodesView<Destination> rebuilt() {
         NodesView<Destination> fresh = view.next(source.get());
         drained.update(
-                fresh.candidates().stream().map(each -> new DrainedNodes.Worker(each.info(), each.abilities)).toList(),
+                fresh.candidates().stream()
+                        .map(each -> new DrainedNodes.Worker(each.info(), each.abilities))
+                        .toList(),
                 node.options().placementTimeout());
         view = fresh;
         return fresh;

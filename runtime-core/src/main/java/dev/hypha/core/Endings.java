@@ -38,7 +38,7 @@ final class Endings {
             report(call, null, why);
             free(call, CalleeState.ENTRY | CalleeState.SLOT);
             @Nullable Family members = call.familyOrNull();
-if (members != null) {
+            if (members != null) {
                 Thread.startVirtualThread(members::end); // it may have to wait for room in a connection
             }
             call.node.executions().processors().abandoned(call);
@@ -101,11 +101,11 @@ if (members != null) {
             executions.gate().leave();
         }
         if ((what & CalleeState.RESOURCES) != 0) {
-executions.processors().endTurn(call);
-if (call.ticket != null || call.manyFollow) {
-executions.processors().leave(call);
-}
-}
+            executions.processors().endTurn(call);
+            if (call.ticket != null || call.manyFollow) {
+                executions.processors().leave(call);
+            }
+        }
         if ((held & CalleeState.RESOURCES) != 0) {
             executions.reservations().leave(call);
         }
@@ -123,7 +123,7 @@ executions.processors().leave(call);
             node.taskEvents().tell(failure == null ? TaskEvent.Kind.COMPLETED : TaskEvent.Kind.FAILED, call, failure);
         }
         @Nullable ExecutionObserver observer = call.observer();
-if (observer != null) {
+        if (observer != null) {
             observer.ended(failure);
         }
     }

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import org.jspecify.annotations.Nullable;
 import dev.hypha.Cancellation;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
@@ -8,6 +7,7 @@ import dev.hypha.core.internal.frames.Demands;
 import dev.hypha.placement.Placer;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Ends the calls on this node that do not tolerate its `NoExecute` taints: immediately, or after the shortest time
 /// that their tolerations allow.
@@ -53,7 +53,7 @@ final class Evictions {
             evict(execution, "node " + node + " has the taint " + reason(now, demands));
         } else if (nanos == Long.MAX_VALUE) {
             @Nullable Family members = execution.familyOrNull();
-if (members != null) {
+            if (members != null) {
                 members.evictNever();
             }
         } else {

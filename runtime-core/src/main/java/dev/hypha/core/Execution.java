@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.Cancellation;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelReceiver;
@@ -25,6 +24,7 @@ import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.CoarseClock;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.core.internal.inspection.Listeners;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.support.Fields;
@@ -90,8 +90,8 @@ abstract class Execution
     /// Null for most calls, which start without asking for a processor. Written under the lock of the [Processors].
     volatile @Nullable Ticket<Execution> ticket;
 
-/// Its place within the limit of its function. Null for quick functions.
-volatile ConcurrencyLimit.@Nullable Turn turn;
+    /// Its place within the limit of its function. Null for quick functions.
+    volatile ConcurrencyLimit.@Nullable Turn turn;
 
     /// Written without a fence, which every call would pay for.
     private volatile boolean inFunction;
@@ -105,8 +105,8 @@ volatile ConcurrencyLimit.@Nullable Turn turn;
     boolean seenComputing;
     boolean seenWaiting;
     boolean sawFullHeap;
-boolean wasCrowded;
-boolean hasEndedOwnWork;
+    boolean wasCrowded;
+    boolean hasEndedOwnWork;
 
     Execution(NodeParts node, Unit unit) {
         this.node = node;
@@ -218,7 +218,7 @@ boolean hasEndedOwnWork;
     final void arrived(BoundFunctions.Entry function, @Nullable TraceContext caller) {
         ungated = !function.needsSlot();
         @Nullable Listeners listeners = node.events().listeners();
-if (listeners != null) {
+        if (listeners != null) {
             observer = listeners.arrived(function(), this, caller);
         }
     }
@@ -317,12 +317,12 @@ if (listeners != null) {
     /// Whether the function waits for another call, or did so a moment ago.
     final boolean isBlocked() {
         @Nullable Family members = family;
-return members != null && members.isWaiting();
+        return members != null && members.isWaiting();
     }
 
     final boolean hasChildren() {
         @Nullable Family members = family;
-return members != null && !members.children().isEmpty();
+        return members != null && !members.children().isEmpty();
     }
 
     @Override
@@ -337,7 +337,7 @@ return members != null && !members.children().isEmpty();
     /// The children and listeners of this execution, created on first use.
     final Family family() {
         @Nullable Family existing = family;
-if (existing != null) {
+        if (existing != null) {
             return existing;
         }
         synchronized (this) {

@@ -1,9 +1,8 @@
 package dev.hypha.core;
 
 import dev.hypha.CallFailedException;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
-import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.ProcessorQueue;
 import dev.hypha.spi.internal.NodeLog;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -22,27 +20,26 @@ final class FullHeap {
     private static final Logger LOG = NodeLog.of(FullHeap.class);
     private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-        /// The limit halves each time, so a call that fails so often is too large by itself.
+    /// The limit halves each time, so a call that fails so often is too large by itself.
     private static final int RUNS_AGAIN_MAX = 8;
 
-private final NodeParts node;
+    private final NodeParts node;
     private long silentUntilNanos = System.nanoTime();
 
     FullHeap(NodeParts node) {
         this.node = node;
     }
 
-
     /// The failure of a nested call is about the heap of its own node, which has dealt with it.
-static boolean isCauseOf(ThrowableData thrown) {
+    static boolean isCauseOf(ThrowableData thrown) {
         return (thrown.isA("java.lang.OutOfMemoryError")
                         && (thrown.headline().contains("Java heap space")
                                 || thrown.headline().contains("GC overhead")))
-                || (!thrown.isA(CallFailedException.class.getName()) && thrown.cause().filter(FullHeap::isCauseOf).isPresent());
+                || (!thrown.isA(CallFailedException.class.getName())
+                        && thrown.cause().filter(FullHeap::isCauseOf).isPresent());
     }
 
-    
-    void halve(Execution failed, ProcessorQueue<Execution> queue,  long now) {
+    void halve(Execution failed, ProcessorQueue<Execution> queue, long now) {
         if (failed.sawFullHeap) {
             return; // the limits are already halved for the calls that ran with this one
         }
@@ -58,24 +55,26 @@ static boolean isCauseOf(ThrowableData thrown) {
             return; // fewer calls would not have helped
         }
         for (Execution each : running) {
-if (each.turn == null && each.isInFunction()) {
-ConcurrencyLimit.Turn turn = queue.countRunning(each.profile(), now);
-each.turn = turn;
-if (!each.isInFunction()) { // read after the write, so that this thread or the call's ends the turn
-turn.end(now);
-}
-}
-}
+            if (each.turn == null && each.isInFunction()) {
+                ConcurrencyLimit.Turn turn = queue.countRunning(each.profile(), now);
+                each.turn = turn;
+                if (!each.isInFunction()) { // read after the write, so that this thread or the call's ends the turn
+                    turn.end(now);
+                }
+            }
+        }
         Map<FunctionProfile, List<Execution>> functions =
                 running.stream().collect(Collectors.groupingBy(Execution::profile));
-        functions.values().forEach(calls -> calls.forEach(each -> {
-each.sawFullHeap = true;
-each.wasCrowded = each.attempt() <= (calls.size() > 1 ? RUNS_AGAIN_MAX : 1); // other functions are to blame only once
-}));
+        functions
+                .values()
+                .forEach(calls -> calls.forEach(each -> {
+                    each.sawFullHeap = true;
+                    each.wasCrowded = each.attempt()
+                            <= (calls.size() > 1 ? RUNS_AGAIN_MAX : 1); // other functions are to blame only once
+                }));
         Map<String, Integer> limits = new TreeMap<>();
-        functions.forEach((function, calls) -> limits.put(
-                calls.getFirst().function().name(),
-                queue.heapWasFull(function, calls.size(), now)));
+        functions.forEach((function, calls) ->
+                limits.put(calls.getFirst().function().name(), queue.heapWasFull(function, calls.size(), now)));
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + WARNING_PAUSE_NANOS;
             LOG.warn(

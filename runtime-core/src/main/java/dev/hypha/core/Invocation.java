@@ -1,8 +1,8 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
+import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
@@ -91,8 +91,8 @@ final class Invocation {
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);
         if (failure instanceof Failure.Threw threw && FullHeap.isCauseOf(threw.thrown())) {
-call.node.executions().processors().heapWasFull(call);
-failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
+            call.node.executions().processors().heapWasFull(call);
+            failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
         }
         return Endings.end(call, null, failure);
     }
@@ -152,7 +152,7 @@ failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
         } finally {
             Sampling.leavesFunction(call);
             @Nullable Family members = call.familyOrNull();
-if (members != null) {
+            if (members != null) {
                 members.end();
             }
             if (!call.isInline()) {

@@ -1,8 +1,5 @@
 package dev.hypha.core;
 
-import java.lang.management.MemoryUsage;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -38,19 +35,19 @@ final class JvmReadings {
     }
 
     /// Whether at least half of the heap is free, although garbage counts as used.
-boolean heapHasRoom() {
-return usedHeap() <= Runtime.getRuntime().maxMemory() / 2;
-}
+    boolean heapHasRoom() {
+        return usedHeap() <= Runtime.getRuntime().maxMemory() / 2;
+    }
 
-long usedHeap() {
+    long usedHeap() {
         Runtime runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-
     /// Whether a thread waits for a child process, or for its output.
     boolean waitsForProgram(Thread thread) {
-        return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getClassName().startsWith("java.lang.Process"));
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Process"));
     }
 
     /// Whether a thread uses a processor, or would if it got one.

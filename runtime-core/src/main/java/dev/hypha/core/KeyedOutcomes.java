@@ -72,9 +72,7 @@ final class KeyedOutcomes {
     /// @return true if it waited until now
     synchronized boolean remove(Execution follower) {
         @Nullable Run run = running.get(keyOf(follower));
-return run != null
-                && run.followers.remove(follower)
-                && follower.state().leave(Wait.KEY);
+        return run != null && run.followers.remove(follower) && follower.state().leave(Wait.KEY);
     }
 
     /// Reports the outcome of a call to those that wait for it, or lets the next of them run.
@@ -100,7 +98,7 @@ return run != null
 
     private synchronized boolean runsKey(Execution call) {
         @Nullable Run run = running.get(keyOf(call));
-return run != null && run.first.equals(call);
+        return run != null && run.first.equals(call);
     }
 
     private void failed(Execution first, Failure failure) {

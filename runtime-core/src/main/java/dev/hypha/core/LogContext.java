@@ -65,7 +65,7 @@ final class LogContext {
         MDC.put(NODE, execution.node().name());
         execution.name().ifPresent(name -> MDC.put(CALL, name));
         @Nullable ExecutionObserver observer = execution.observer();
-if (observer != null) {
+        if (observer != null) {
             observer.traceContext().ifPresent(trace -> MDC.put(TRACE, trace.traceId()));
         }
         try {

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import java.util.Optional;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.CallerState;
@@ -29,6 +28,7 @@ import dev.hypha.transport.IncomingFrame;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -297,13 +297,11 @@ final class OutgoingCalls {
         long id = frame.id();
         if (NestedFrame.read(frame).remain()) {
             @Nullable SpawnedCall<?> call = calls.get(id);
-if (call != null
-                    && !nested.containsKey(id)
-                    && call.wins(Event.NESTED_REMAIN, link)) {
+            if (call != null && !nested.containsKey(id) && call.wins(Event.NESTED_REMAIN, link)) {
                 nested.put(id, call);
             }
         } else {
-Optional.ofNullable(nested.remove(id)).ifPresent(SpawnedCall::nestedEnded);
+            Optional.ofNullable(nested.remove(id)).ifPresent(SpawnedCall::nestedEnded);
         }
         connection.consumed(frame.size());
     }

@@ -1,11 +1,10 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
-import java.util.Set;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.callee.Gate;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.ProcessorQueue;
 import dev.hypha.core.internal.scheduling.Ticket;
@@ -14,7 +13,7 @@ import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +35,8 @@ final class Processors {
     private final ComputingSearch search;
     private final StuckWatch stuck;
     private final FullHeap heap;
-private final LimitReadings readings;
-private volatile boolean slowStart = true;
+    private final LimitReadings readings;
+    private volatile boolean slowStart = true;
 
     private boolean isSampleScheduled;
     private boolean closed;
@@ -49,7 +48,7 @@ private volatile boolean slowStart = true;
         int set = declaredIn(resources);
         this.count = set > 0 ? set : Runtime.getRuntime().availableProcessors();
         this.readings = new LimitReadings(node, count);
-this.effects = new ProcessorEffects(node);
+        this.effects = new ProcessorEffects(node);
         this.queue = new ProcessorQueue<>(count, effects, readings);
         this.search = new ComputingSearch(node);
         this.stuck = new StuckWatch(node, count);
@@ -101,19 +100,21 @@ this.effects = new ProcessorEffects(node);
     /// @throws CallRefusedException if it does not want to wait
     boolean admits(Execution call) {
         if (call.ungated || call.isStopping()) {
-return true;
-}
-FunctionProfile function = call.profile();
-if (call.ticket != null) {
-takeTurn(call, function);
-return true;
-}
-if (!function.computes() && call.declaredProcessors() == 0 && (!function.limit().applies() || tryTurn(call, function))) {
-function.countCall();
-return true;
-}
-Request request = new Request(call, newTicket(call, function));
-change(request);
+            return true;
+        }
+        FunctionProfile function = call.profile();
+        if (call.ticket != null) {
+            takeTurn(call, function);
+            return true;
+        }
+        if (!function.computes()
+                && call.declaredProcessors() == 0
+                && (!function.limit().applies() || tryTurn(call, function))) {
+            function.countCall();
+            return true;
+        }
+        Request request = new Request(call, newTicket(call, function));
+        change(request);
         if (request.lendsSlot) {
             node.executions().gate().leave();
         }
@@ -124,60 +125,61 @@ change(request);
             node.executions().admission().checkWaiting(call);
         }
         if (request.entry == Gate.Entry.RUN) {
-takeTurn(call, function);
-}
-return request.entry == Gate.Entry.RUN;
+            takeTurn(call, function);
+        }
+        return request.entry == Gate.Entry.RUN;
     }
 
-private static boolean tryTurn(Execution call, FunctionProfile function) {
-call.turn = function.tryTurn(System.nanoTime());
-return call.turn != null;
-}
+    private static boolean tryTurn(Execution call, FunctionProfile function) {
+        call.turn = function.tryTurn(System.nanoTime());
+        return call.turn != null;
+    }
 
-private Ticket<Execution> newTicket(Execution call, FunctionProfile function) {
-Ticket<Execution> ticket = new Ticket<>(call, function, call.terms());
-if (passLimit(call.demands().resources())) {
-ticket.passLimit();
-} else if (call.deadlineNanos() != 0) {
-ticket.dueAt(call.deadlineNanos(), System.nanoTime());
-}
-return ticket;
-}
+    private Ticket<Execution> newTicket(Execution call, FunctionProfile function) {
+        Ticket<Execution> ticket = new Ticket<>(call, function, call.terms());
+        if (passLimit(call.demands().resources())) {
+            ticket.passLimit();
+        } else if (call.deadlineNanos() != 0) {
+            ticket.dueAt(call.deadlineNanos(), System.nanoTime());
+        }
+        return ticket;
+    }
 
-/// A program that declares what its calls need has said how many may run.
-private boolean passLimit(Map<String, Long> resources) {
-return !slowStart || !resources.isEmpty();
-}
+    /// A program that declares what its calls need has said how many may run.
+    private boolean passLimit(Map<String, Long> resources) {
+        return !slowStart || !resources.isEmpty();
+    }
 
-/// Sets whether the limits of functions hold before the heap was full.
-void slowStart(boolean enabled) {
-slowStart = enabled;
-}
+    /// Sets whether the limits of functions hold before the heap was full.
+    void slowStart(boolean enabled) {
+        slowStart = enabled;
+    }
 
-/// Moves the turn from the ticket to the call. If that was all it had asked for, it runs without the ticket.
-private void takeTurn(Execution call, FunctionProfile function) {
-@Nullable Ticket<Execution> ticket = call.ticket;
-ConcurrencyLimit.@Nullable Turn turn = ticket == null ? null : ticket.takeTurn();
-if (turn != null) {
-call.turn = turn;
-if (!function.computes() && call.declaredProcessors() == 0) {
-function.countCall();
-leave(call);
-}
-}
-}
+    /// Moves the turn from the ticket to the call. If that was all it had asked for, it runs without the ticket.
+    private void takeTurn(Execution call, FunctionProfile function) {
+        @Nullable Ticket<Execution> ticket = call.ticket;
+        ConcurrencyLimit.@Nullable Turn turn = ticket == null ? null : ticket.takeTurn();
+        if (turn != null) {
+            call.turn = turn;
+            if (!function.computes() && call.declaredProcessors() == 0) {
+                function.countCall();
+                leave(call);
+            }
+        }
+    }
 
-/// Passes the turn of a call on, because its function has ended or waits for other calls.
-void endTurn(Execution call) {
-ConcurrencyLimit.@Nullable Turn turn = call.turn;
-if (turn != null) {
-call.turn = null;
-turn.end(System.nanoTime());
-if (call.profile().hasWaiting() && (call.ticket == null || call.isInFunction())) { // else its processor follows
-advance();
-}
-}
-}
+    /// Passes the turn of a call on, because its function has ended or waits for other calls.
+    void endTurn(Execution call) {
+        ConcurrencyLimit.@Nullable Turn turn = call.turn;
+        if (turn != null) {
+            call.turn = null;
+            turn.end(System.nanoTime());
+            if (call.profile().hasWaiting()
+                    && (call.ticket == null || call.isInFunction())) { // else its processor follows
+                advance();
+            }
+        }
+    }
 
     /// The request of a call for a processor, and its result.
     private final class Request implements LongConsumer {
@@ -265,12 +267,12 @@ advance();
     void leave(Execution call) {
         synchronized (this) {
             drop(call, System.nanoTime()); // needs no memory, unlike the rest
-}
-advance();
-}
+        }
+        advance();
+    }
 
-private void advance() {
-try {
+    private void advance() {
+        try {
             change(_ -> {});
         } catch (OutOfMemoryError e) {
             // the next tick starts the next call
@@ -287,7 +289,7 @@ try {
 
     /// Keeps counting a call whose function has not stopped.
     void abandoned(Execution call) {
-endTurn(call);
+        endTurn(call);
         change(now -> {
             watch(call, now, now);
             @Nullable Ticket<Execution> ticket = call.ticket;
@@ -349,15 +351,15 @@ endTurn(call);
             queue.adjustLimits(now);
         });
         readings.refresh(mayGrow());
-stuck.look(abandonedNow());
+        stuck.look(abandonedNow());
         lateToBegin().forEach(node.executions().admission()::requeue);
     }
 
     private synchronized Set<FunctionProfile> mayGrow() {
-return queue.mayGrow();
-}
+        return queue.mayGrow();
+    }
 
-private synchronized List<Execution> lateToBegin() {
+    private synchronized List<Execution> lateToBegin() {
         return queue.lateToBegin(System.nanoTime());
     }
 
@@ -411,11 +413,10 @@ private synchronized List<Execution> lateToBegin() {
         return stuck.isStuck();
     }
 
-
     /// How many stored calls of a function the node should start now.
     int roomToPull(FunctionProfile function, Map<String, Long> resources) {
-int declared = declaredIn(resources);
-if (!function.computes() && !function.limit().applies() && declared == 0) {
+        int declared = declaredIn(resources);
+        if (!function.computes() && !function.limit().applies() && declared == 0) {
             return Integer.MAX_VALUE;
         }
         synchronized (this) {

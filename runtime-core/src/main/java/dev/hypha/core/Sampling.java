@@ -1,7 +1,7 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.Activity;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.Ticket;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,42 +10,45 @@ import org.jspecify.annotations.Nullable;
 /// What the [Processors] of a node can see of a call: whether its function runs, and whether it computes.
 final class Sampling {
     /// A function that was quick gets its limit back after a call of this length.
-private static final long SLOW_MILLIS = 100;
+    private static final long SLOW_MILLIS = 100;
 
-private Sampling() {}
+    private Sampling() {}
 
     /// Called when the arguments are decoded. That is slow the first time, and says nothing about the function.
     static void entersFunction(Execution call) {
         @Nullable Ticket<Execution> held = call.ticket;
-if (held != null) {
+        if (held != null) {
             held.begins(System.nanoTime());
         }
         ConcurrencyLimit.@Nullable Turn turn = call.turn;
-if (turn != null) {
-turn.begin(System.nanoTime());
-}
-call.inFunction(true);
+        if (turn != null) {
+            turn.begin(System.nanoTime());
+        }
+        call.inFunction(true);
     }
 
     static void leavesFunction(Execution call) {
         call.inFunction(false);
-endsOwnWork(call);
+        endsOwnWork(call);
         if (call.ticket != null) { // before the outcome, which may bring the next call
             call.manyFollow = call.node.executions().processors().ended(call);
         }
     }
 
     /// Called when the function has ended, or waits for other calls. From then on it does not count for its limit.
-static void endsOwnWork(Execution call) {
-if (call.turn != null) {
-call.node.executions().processors().endTurn(call);
-} else if (!call.ungated && !call.hasEndedOwnWork && call.runMillis() >= SLOW_MILLIS && !call.profile().isBackground()) {
-call.profile().limit().applyAgain();
-}
-call.hasEndedOwnWork = true;
-}
+    static void endsOwnWork(Execution call) {
+        if (call.turn != null) {
+            call.node.executions().processors().endTurn(call);
+        } else if (!call.ungated
+                && !call.hasEndedOwnWork
+                && call.runMillis() >= SLOW_MILLIS
+                && !call.profile().isBackground()) {
+            call.profile().limit().applyAgain();
+        }
+        call.hasEndedOwnWork = true;
+    }
 
-static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
+    static Runnable delegate(Execution call, Supplier<Optional<Thread>> worker) {
         Runnable uncount = call.node.executions().processors().countDelegation(call.profile());
         call.family().worker = worker;
         return () -> {

@@ -150,7 +150,7 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
         if (CallerState.isSettled(after)) {
             target = null; // else a handle would keep the thread of its call in memory
             @Nullable SpawnExtras more = extras;
-if (more != null) {
+            if (more != null) {
                 more.settled();
             }
         }
@@ -262,7 +262,7 @@ if (more != null) {
     void expire() {
         long before = apply(Event.EXPIRE, new Failure.TimedOut(Failure.TimedOut.Phase.PLACING, timeout()));
         @Nullable LocalExecution here = stopAttempt(before, ControlFlags.CANCEL_EXPIRED);
-if (here != null) {
+        if (here != null) {
             here.expire();
         }
     }
@@ -303,7 +303,7 @@ if (here != null) {
         }
         SpawnArguments.release(this);
         @Nullable SpawnExtras more = extras;
-if (more != null) {
+        if (more != null) {
             node.dispatcher().pending().remove(this);
             leaveNode();
             more.leaveDomain();

@@ -1,16 +1,15 @@
 package dev.hypha.core;
 
-import java.util.Optional;
-import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.callee.Reservations;
+import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -61,8 +60,9 @@ final class Waiting {
     private static String processor(Execution execution) {
         Processors processors = execution.node.executions().processors();
         Optional<ConcurrencyLimit.Reached> limit = execution.profile().limit().reached();
-if (limit.isPresent()) {
-return "it waits for other calls of its function, of which the node runs " + limit.get().calls() + " at once: " + limit.get().reason();
+        if (limit.isPresent()) {
+            return "it waits for other calls of its function, of which the node runs "
+                    + limit.get().calls() + " at once: " + limit.get().reason();
         }
         int abandoned = processors.abandoned().size();
         long workMillis = processors.waitingWork().toMillis();

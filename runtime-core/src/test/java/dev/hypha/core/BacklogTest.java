@@ -1,8 +1,5 @@
 package dev.hypha.core;
 
-import java.util.stream.IntStream;
-import dev.hypha.annotations.DistributedFunction;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +7,7 @@ import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.Outcome;
 import dev.hypha.Placement;
+import dev.hypha.annotations.DistributedFunction;
 import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.security.PlaintextSecurity;
 import dev.hypha.testkit.internal.Await;
@@ -23,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class BacklogTest {
     private static final int WINDOW_CALLS = 32;
     private static final int QUEUED_CALLS = 200;
     private static final AtomicLong STARTS = new AtomicLong();
-private static final Placement GPU = Placement.ANY.requiring("gpu", 1);
+    private static final Placement GPU = Placement.ANY.requiring("gpu", 1);
 
     private final Node worker = TestNodes.node("worker", transport(), Map.of("gpu", 1L));
     private final Node client = TestNodes.node(TestNodes.CLIENT, transport(), NodeOptions.DEFAULT);
@@ -44,12 +44,12 @@ private static final Placement GPU = Placement.ANY.requiring("gpu", 1);
             worker.spawn(TestFunctionsCalls.sleep(600_000).on(GPU));
 
     /// Returns the number of its start.
-@DistributedFunction
-static long render(byte[] scene) {
-return STARTS.incrementAndGet();
-}
+    @DistributedFunction
+    static long render(byte[] scene) {
+        return STARTS.incrementAndGet();
+    }
 
-private static Transport transport() {
+    private static Transport transport() {
         return Transports.open(
                 TransportOptions.builder()
                         .windowBytes(WINDOW_CALLS * BYTES)
@@ -77,10 +77,10 @@ private static Transport transport() {
                 client) {
             holder.cancel();
             long last = 0;
-for (JoinHandle<Long> each : backlog) {
-assertTrue(each.join() > last, "they start in their order");
-last = each.join();
-}
+            for (JoinHandle<Long> each : backlog) {
+                assertTrue(each.join() > last, "they start in their order");
+                last = each.join();
+            }
             Await.until(() -> NodeBridge.of(worker).held().isEmpty()
                     && NodeBridge.of(client).held().isEmpty());
         }
@@ -118,17 +118,21 @@ last = each.join();
         loop.join();
     }
 
-@Test
-void largeCallsOfManyKindsGetLimitedCredit() throws InterruptedException {
-List<JoinHandle<Long>> large = new CopyOnWriteArrayList<>();
-Thread loop = Thread.startVirtualThread(() -> IntStream.rangeClosed(1, 8).forEach(priority -> large.add(client.spawn(BacklogTestCalls.render(new byte[6 << 20]).on(GPU).priority(priority)))));
-Await.until(() -> worker.parts().executions().all().stream().anyMatch(each -> each.priority() == 4 && each.ageMillis() > 600));
+    @Test
+    void largeCallsOfManyKindsGetLimitedCredit() throws InterruptedException {
+        List<JoinHandle<Long>> large = new CopyOnWriteArrayList<>();
+        Thread loop = Thread.startVirtualThread(() -> IntStream.rangeClosed(1, 8)
+                .forEach(priority -> large.add(client.spawn(
+                        BacklogTestCalls.render(new byte[6 << 20]).on(GPU).priority(priority)))));
+        Await.until(() -> worker.parts().executions().all().stream()
+                .anyMatch(each -> each.priority() == 4 && each.ageMillis() > 600));
 
-assertEquals(WINDOW_CALLS + 4, worker.parts().executions().reservations().queued());
-holder.cancel();
-loop.join();
-for (JoinHandle<Long> each : large) {
-each.join();
-}
-}
+        assertEquals(
+                WINDOW_CALLS + 4, worker.parts().executions().reservations().queued());
+        holder.cancel();
+        loop.join();
+        for (JoinHandle<Long> each : large) {
+            each.join();
+        }
+    }
 }

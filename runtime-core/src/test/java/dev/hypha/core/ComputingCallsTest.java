@@ -1,13 +1,13 @@
 package dev.hypha.core;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.hypha.CallFailedException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.Outcome;
@@ -320,29 +320,31 @@ class ComputingCallsTest {
         Await.until(() -> slots.load() == 0 && processors(other).computing() == 0);
     }
 
-@DistributedFunction(idempotent = true)
-static int decodes(int[] image, int fitsAt) {
-if (TaskContext.current().attempt() < fitsAt) {
-image[0] = -1;
-throw new OutOfMemoryError("Java heap space");
-}
-return image[0];
-}
+    @DistributedFunction(idempotent = true)
+    static int decodes(int[] image, int fitsAt) {
+        if (TaskContext.current().attempt() < fitsAt) {
+            image[0] = -1;
+            throw new OutOfMemoryError("Java heap space");
+        }
+        return image[0];
+    }
 
-@Test
-void anIdempotentCallThatFindsTheHeapFullBesideOthersRunsAgain() throws InterruptedException {
-Node node = node("node");
-int[] image = {7};
-String alone = assertThrows(CallFailedException.class, node.spawn(ComputingCallsTestCalls.decodes(image, 2))::join).getMessage();
-assertTrue(alone.contains("declare its memory or maxPerNode"), alone);
-HELD_NODES.add("node");
-var _ = node.detach(ComputingCallsTestCalls.loads(false));
-Await.until(() -> AT_ONCE.get() == 1);
+    @Test
+    void anIdempotentCallThatFindsTheHeapFullBesideOthersRunsAgain() throws InterruptedException {
+        Node node = node("node");
+        int[] image = {7};
+        String alone = assertThrows(
+                        CallFailedException.class, node.spawn(ComputingCallsTestCalls.decodes(image, 2))::join)
+                .getMessage();
+        assertTrue(alone.contains("declare its memory or maxPerNode"), alone);
+        HELD_NODES.add("node");
+        var _ = node.detach(ComputingCallsTestCalls.loads(false));
+        Await.until(() -> AT_ONCE.get() == 1);
 
-JoinHandle<Integer> beside = node.spawn(ComputingCallsTestCalls.decodes(image, 2));
-image[0] = 8;
+        JoinHandle<Integer> beside = node.spawn(ComputingCallsTestCalls.decodes(image, 2));
+        image[0] = 8;
 
-assertEquals(7, beside.join());
-assertThrows(CallFailedException.class, node.spawn(ComputingCallsTestCalls.decodes(image, 3))::join);
-}
+        assertEquals(7, beside.join());
+        assertThrows(CallFailedException.class, node.spawn(ComputingCallsTestCalls.decodes(image, 3))::join);
+    }
 }

@@ -1,24 +1,26 @@
 package dev.hypha.core.internal.bridge;
 
-import java.util.Objects;
-import java.lang.management.MemoryUsage;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.util.List;
+import java.util.Objects;
 
 /// How full the heap of this JVM is, without the young objects, most of which are garbage.
 public final class Heap {
     /// Pools of young objects have no thresholds.
     private static final List<MemoryPoolMXBean> OLD = pools(true);
 
-private static final List<MemoryPoolMXBean> YOUNG = pools(false);
+    private static final List<MemoryPoolMXBean> YOUNG = pools(false);
 
-private Heap() {}
+    private Heap() {}
 
-private static List<MemoryPoolMXBean> pools(boolean withThreshold) {
-return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() == withThreshold).toList();
-}
+    private static List<MemoryPoolMXBean> pools(boolean withThreshold) {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() == withThreshold)
+                .toList();
+    }
 
     /// The bytes of old objects. Garbage among them counts, because the collection that would tell them apart may come
     /// only when the heap is full.
@@ -27,11 +29,16 @@ return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.get
     }
 
     /// The bytes of old objects, and of the young ones that have survived the last collection.
-public static long survivingBytes() {
-return oldBytes() + YOUNG.stream().map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed).sum();
-}
+    public static long survivingBytes() {
+        return oldBytes()
+                + YOUNG.stream()
+                        .map(MemoryPoolMXBean::getCollectionUsage)
+                        .filter(Objects::nonNull)
+                        .mapToLong(MemoryUsage::getUsed)
+                        .sum();
+    }
 
-/// Whether old objects take more than half of the heap.
+    /// Whether old objects take more than half of the heap.
     public static boolean isShort() {
         return oldBytes() > Runtime.getRuntime().maxMemory() / 2;
     }

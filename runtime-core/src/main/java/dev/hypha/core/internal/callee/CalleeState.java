@@ -72,9 +72,9 @@ public final class CalleeState {
     private volatile int word;
 
     /// Creates the state of a call that has just arrived.
-///
-/// @param inFrame whether it came from another node
-public CalleeState(boolean inFrame) {
+    ///
+    /// @param inFrame whether it came from another node
+    public CalleeState(boolean inFrame) {
         WORD.set(this, inFrame ? ENTRY | ARGUMENTS | CREDIT : ENTRY); // without a fence, which every call would pay for
     }
 

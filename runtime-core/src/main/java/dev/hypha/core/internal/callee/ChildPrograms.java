@@ -1,17 +1,17 @@
 package dev.hypha.core.internal.callee;
 
-import java.lang.management.ManagementFactory;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import dev.hypha.core.internal.scheduling.Readings;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import com.sun.management.OperatingSystemMXBean;
+import dev.hypha.core.internal.scheduling.Readings;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// Reads whether the machine, or the container, has room for more child processes of this JVM. Not thread-safe.
 public final class ChildPrograms {
@@ -20,13 +20,13 @@ public final class ChildPrograms {
     /// Programs that use less of a processor are not why the machine is busy.
     private static final double IDLE = 0.05;
 
-/// A limit never takes a step back for programs, so a short lull must not raise it.
-private static final long FULL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /// A limit never takes a step back for programs, so a short lull must not raise it.
+    private static final long FULL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final int processors;
     private Map<Long, Long> nanosByPid = Map.of();
     private long lastNanos;
-private Readings.Programs last = Readings.Programs.HAVE_ROOM;
+    private Readings.Programs last = Readings.Programs.HAVE_ROOM;
 
     public ChildPrograms(int processors) {
         this.processors = processors;
@@ -34,13 +34,13 @@ private Readings.Programs last = Readings.Programs.HAVE_ROOM;
 
     /// Returns their state since the last reading.
     public Readings.Programs read() {
-if (last == Readings.Programs.HAVE_ROOM || System.nanoTime() - lastNanos >= FULL_PAUSE_NANOS) {
-last = measure();
-}
-return last;
-}
+        if (last == Readings.Programs.HAVE_ROOM || System.nanoTime() - lastNanos >= FULL_PAUSE_NANOS) {
+            last = measure();
+        }
+        return last;
+    }
 
-private Readings.Programs measure() {
+    private Readings.Programs measure() {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long now = System.nanoTime();
         boolean isFirst = nanosByPid.isEmpty() || now - lastNanos > TimeUnit.SECONDS.toNanos(2);
@@ -55,20 +55,37 @@ private Readings.Programs measure() {
 
     private long processorNanos() {
         Map<Long, Long> before = nanosByPid;
-        nanosByPid = ProcessHandle.current().descendants().collect(Collectors.toMap(ProcessHandle::pid, each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(), Math::max));
-        return nanosByPid.entrySet().stream().mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L))).sum();
+        nanosByPid = ProcessHandle.current()
+                .descendants()
+                .collect(Collectors.toMap(
+                        ProcessHandle::pid,
+                        each -> each.info()
+                                .totalCpuDuration()
+                                .orElse(Duration.ZERO)
+                                .toNanos(),
+                        Math::max));
+        return nanosByPid.entrySet().stream()
+                .mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))
+                .sum();
     }
 
     /// Whether as much again as the programs have would fit. Only Linux says that.
     private boolean hasMemory(long total) {
-        long programs = nanosByPid.keySet().stream().mapToLong(pid -> bytes("/proc/" + pid + "/status", "RssAnon:").orElse(0)).sum();
-        long inContainer = total - programs - bytes("/proc/self/status", "RssAnon:").orElse(0);
-        return programs < Math.min(inContainer, bytes("/proc/meminfo", "MemAvailable:").orElse(total));
+        long programs = nanosByPid.keySet().stream()
+                .mapToLong(pid -> bytes("/proc/" + pid + "/status", "RssAnon:").orElse(0))
+                .sum();
+        long inContainer =
+                total - programs - bytes("/proc/self/status", "RssAnon:").orElse(0);
+        return programs
+                < Math.min(inContainer, bytes("/proc/meminfo", "MemAvailable:").orElse(total));
     }
 
     private static OptionalLong bytes(String file, String key) {
         try {
-            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream().filter(line -> line.startsWith(key)).mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", ""))).findFirst();
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream()
+                    .filter(line -> line.startsWith(key))
+                    .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                    .findFirst();
         } catch (IOException e) {
             return OptionalLong.empty(); // another system, or the process has ended
         }

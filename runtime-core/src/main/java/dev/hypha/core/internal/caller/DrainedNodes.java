@@ -1,10 +1,9 @@
 package dev.hypha.core.internal.caller;
 
 import dev.hypha.Call;
-import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.NodeId;
 import dev.hypha.NodeInfo;
-import dev.hypha.Placement;
+import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.placement.Placer;
 import java.time.Duration;
@@ -16,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// The workers that drain, or have just left after a drain. They may be restarting. Thread safe.
 public final class DrainedNodes {
     /// A node, and the functions that it can run.
-public record Worker(NodeInfo info, Abilities abilities) {}
+    public record Worker(NodeInfo info, Abilities abilities) {}
 
-/// The nodes as they would be after their return.
+    /// The nodes as they would be after their return.
     private final Map<NodeId, Worker> nodes = new HashMap<>();
 
     private final Map<NodeId, Long> leftNanos = new HashMap<>();
@@ -30,17 +29,19 @@ public record Worker(NodeInfo info, Abilities abilities) {}
         long now = System.nanoTime();
         nodes.keySet().forEach(each -> leftNanos.putIfAbsent(each, now));
         for (Worker worker : present) {
-NodeInfo each = worker.info;
+            NodeInfo each = worker.info;
             if (each.state() == NodeInfo.State.DRAINING) {
                 nodes.put(
                         each.id(),
-                        new Worker(new NodeInfo(
-                                each.id(),
-                                each.labels(),
-                                each.taints(),
-                                each.runsCalls(),
-                                false,
-                                NodeInfo.State.ACTIVE), worker.abilities));
+                        new Worker(
+                                new NodeInfo(
+                                        each.id(),
+                                        each.labels(),
+                                        each.taints(),
+                                        each.runsCalls(),
+                                        false,
+                                        NodeInfo.State.ACTIVE),
+                                worker.abilities));
                 leftNanos.remove(each.id());
             } else if (each.state() == NodeInfo.State.ACTIVE) {
                 nodes.remove(each.id());
@@ -52,7 +53,11 @@ NodeInfo each = worker.info;
 
     /// Whether a node that drains, or has left within some time, would admit a call.
     public synchronized boolean anyAdmits(Call<?> call, Duration within) {
-        return nodes.values().stream().anyMatch(each -> isRecent(each.info.id(), within) && Placer.admits(each.info, call.placement().rules()) && (call.unit().isPresent() || each.abilities.lacking(call.function().id()) == null));
+        return nodes.values().stream()
+                .anyMatch(each -> isRecent(each.info.id(), within)
+                        && Placer.admits(each.info, call.placement().rules())
+                        && (call.unit().isPresent()
+                                || each.abilities.lacking(call.function().id()) == null));
     }
 
     private boolean isRecent(NodeId node, Duration within) {

@@ -1,17 +1,18 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.transport.internal.ManagedConnection;
+import dev.hypha.spi.internal.NodeThread;
+import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
-import java.util.Map;
+import dev.hypha.transport.OutgoingFrame;
+import dev.hypha.transport.internal.ManagedConnection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.hypha.transport.OutgoingFrame;
-import dev.hypha.spi.internal.NodeThread;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import java.util.SequencedMap;
-import dev.hypha.transport.CloseReason;
+import org.jspecify.annotations.Nullable;
 
-/// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. The calls
+/// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. The
+/// calls
 /// of a kind keep their order. Thread safe.
 public final class HeldBack {
     /// What a call takes besides its encoded arguments.
@@ -142,7 +143,10 @@ public final class HeldBack {
     /// Waits while a kind has calls here, and too much is unwritten. An interrupt ends the wait, and stays set.
     public synchronized void awaitRoom(long kind) {
         try {
-            while (bytes + connection.flow().queued() > bytesMax && bytes > 0 && lines.containsKey(kind) && !NodeThread.isCurrent()) {
+            while (bytes + connection.flow().queued() > bytesMax
+                    && bytes > 0
+                    && lines.containsKey(kind)
+                    && !NodeThread.isCurrent()) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -152,7 +156,9 @@ public final class HeldBack {
 
     /// Removes all calls, because the connection has closed.
     public synchronized List<OutgoingFrame> close() {
-        List<OutgoingFrame> all = lines.values().stream().flatMap(line -> line.calls.keySet().stream()).toList();
+        List<OutgoingFrame> all = lines.values().stream()
+                .flatMap(line -> line.calls.keySet().stream())
+                .toList();
         lines.clear();
         holding = false;
         notifyAll();

@@ -1,9 +1,9 @@
 package dev.hypha.core.internal.caller;
 
-import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.RetryRules;
+import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
 
@@ -14,7 +14,8 @@ public enum RetryDecision {
     ANOTHER_NODE,
     /// The same attempt goes to a node that has what this one lacks.
     NODE_THAT_HAS_IT,
-    /// The call continues from its checkpoint without using an attempt: its node drains, or ran too many calls for its heap.
+    /// The call continues from its checkpoint without using an attempt: its node drains, or ran too many calls for its
+    /// heap.
     GOES_ON,
     /// The next attempt follows, after a pause.
     AGAIN,
@@ -47,8 +48,11 @@ public enum RetryDecision {
             case Failure.NotStarted _, Failure.Rejected _, Failure.Fenced _ -> ANOTHER_NODE;
             case Failure.Incompatible _ when Abilities.Lack.of(failure) != null -> NODE_THAT_HAS_IT;
             case Failure.Incompatible _ when failure.code().equals(UnitOffers.MISSING) -> ANOTHER_NODE;
-            case Failure.Threw _ when attempt.repeatable && CrowdedHeap.isMarked(failure) && attempt.rules.whyNotAgain(failure).isEmpty() -> GOES_ON;
-case Failure.Moved _ when attempt.repeatable -> GOES_ON;
+            case Failure.Threw _
+            when attempt.repeatable
+                    && CrowdedHeap.isMarked(failure)
+                    && attempt.rules.whyNotAgain(failure).isEmpty() -> GOES_ON;
+            case Failure.Moved _ when attempt.repeatable -> GOES_ON;
             case Failure.Lost _ when attempt.repeatable && attempt.lostNodes >= LOST_NODES_MAX -> POISONED;
             case Failure.Lost _, Failure.Threw _, Failure.Evicted _
             when attempt.repeatable -> attempt.againAfter(failure);

@@ -191,7 +191,7 @@ public final class SpawnExtras {
     /// @param failure what has happened to the last attempt
     public Failure outcome(CallerState.Event event, long state, Failure failure) {
         @Nullable Failure ran = lastRun;
-if (ran != null) {
+        if (ran != null) {
             return afterRun(ran, failure);
         }
         if (event == CallerState.Event.EXPIRE && CallerState.mayHaveRun(state)) {

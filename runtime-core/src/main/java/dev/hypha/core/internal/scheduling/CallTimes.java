@@ -94,6 +94,7 @@ final class CallTimes {
     }
 
     String describe() {
-        return "with more, a call takes over " + Math.round(SLOW_FACTOR * usual / 1e6) + " ms instead of " + Math.round(usual / 1e6) + ", so they wait for something that they share";
+        return "with more, a call takes over " + Math.round(SLOW_FACTOR * usual / 1e6) + " ms instead of "
+                + Math.round(usual / 1e6) + ", so they wait for something that they share";
     }
 }

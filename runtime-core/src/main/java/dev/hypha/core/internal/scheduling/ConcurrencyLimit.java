@@ -1,10 +1,11 @@
 package dev.hypha.core.internal.scheduling;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// How many calls of one function may run on a node. It begins at the number of processors, and grows while that pays,
 /// like the window of TCP. Thread-safe.
@@ -20,23 +21,31 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 /// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
 /// It does not apply to a function whose calls are quick.
 public final class ConcurrencyLimit {
-    private enum Reason { GROWS, PROCESSORS, PROGRAMS, PROGRAM_MEMORY, HEAP, FULL_HEAP, QUEUES_ELSEWHERE }
+    private enum Reason {
+        GROWS,
+        PROCESSORS,
+        PROGRAMS,
+        PROGRAM_MEMORY,
+        HEAP,
+        FULL_HEAP,
+        QUEUES_ELSEWHERE
+    }
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
-    
-/// Calls that download something show only after this time what they need.
-private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
 
-private static final long QUICK_NANOS = MILLISECONDS.toNanos(5);
+    /// Calls that download something show only after this time what they need.
+    private static final long CAUTION_NANOS = MILLISECONDS.toNanos(500);
+
+    private static final long QUICK_NANOS = MILLISECONDS.toNanos(5);
     private static final int QUICK_ROW = 16;
 
     /// Calls that arrive with this gap, and find at most so many waiting, are no batch.
     private static final long STEADY_NANOS = MILLISECONDS.toNanos(2);
 
     /// The same while nothing is known of a function: a loop that reads a file for each call is quicker.
-private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
+    private static final long FIRST_STEADY_NANOS = MILLISECONDS.toNanos(50);
 
-private static final int STEADY_WAITING_MAX = 4;
+    private static final int STEADY_WAITING_MAX = 4;
 
     /// A call with less time than this never waits for the limit.
     private static final long URGENT_NANOS = SECONDS.toNanos(2);
@@ -57,7 +66,7 @@ private static final int STEADY_WAITING_MAX = 4;
     private int urgentCalls = Integer.MAX_VALUE;
     private Reason reason = Reason.GROWS;
     private boolean takesHeap;
-private boolean hasPrograms;
+    private boolean hasPrograms;
     private boolean hadFullHeap;
 
     private int running;
@@ -76,8 +85,8 @@ private boolean hasPrograms;
     private long raised;
     private long reached;
     private long renewed;
-private long piledUp;
-private long stepped;
+    private long piledUp;
+    private long stepped;
     private long progressed;
 
     ConcurrencyLimit(boolean applies) {
@@ -152,7 +161,7 @@ private long stepped;
         hadArrivals |= isNew;
         if (running > calls && isSteady(now)) {
             calls++;
-stepped = now;
+            stepped = now;
         }
         return turn;
     }
@@ -161,13 +170,18 @@ stepped = now;
         if (!applies || running < calls) {
             return true;
         }
-        return !hadFullHeap && (ticket.passesLimit || (running < urgentCalls && isUrgent(ticket, now)) || (ticket.function.waiting <= STEADY_WAITING_MAX && !ticket.function.computes() && isSteady(now)));
+        return !hadFullHeap
+                && (ticket.passesLimit
+                        || (running < urgentCalls && isUrgent(ticket, now))
+                        || (ticket.function.waiting <= STEADY_WAITING_MAX
+                                && !ticket.function.computes()
+                                && isSteady(now)));
     }
 
     private boolean isSteady(long now) {
-boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
-return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
-}
+        boolean isKnown = times.longest() > 0 || now - piledUp >= CAUTION_NANOS;
+        return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STEADY_NANOS : FIRST_STEADY_NANOS);
+    }
 
     /// Whether a longer wait could make the call miss its deadline.
     private boolean isUrgent(Ticket<?> ticket, long now) {
@@ -180,7 +194,9 @@ return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STE
     ///
     /// @param passing whether only a full heap limits them
     synchronized int room(int nodeProcessors, boolean passing) {
-        return !applies || (passing && !hadFullHeap) ? Integer.MAX_VALUE : Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+        return !applies || (passing && !hadFullHeap)
+                ? Integer.MAX_VALUE
+                : Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
     }
 
     // ---- adjusting
@@ -254,16 +270,16 @@ return reason == Reason.GROWS && !hasPrograms && now - stepped >= (isKnown ? STE
         }
         heap.read(bytes, peak);
         urgentCalls = heap.barelyFitting();
-        
+
         if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
             reason = grow(function, readings, now);
         } else if (!isReached && function.waiting > 0) {
             calls = Math.min(calls, Math.max(processors, heap.fitting())); // the heap may show a growth late
         }
         if (2 * begun <= running) {
-piledUp = now; // their arguments are still being decoded
-}
-if (!isReached) {
+            piledUp = now; // their arguments are still being decoded
+        }
+        if (!isReached) {
             progressed = now;
         } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.longest()) {
             stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
@@ -272,15 +288,15 @@ if (!isReached) {
     }
 
     /// Calls that arrive one by one get twice the room that they use.
-private boolean isNeeded() {
-return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
-}
+    private boolean isNeeded() {
+        return Math.max(peak, running) >= calls || (hadArrivals && 2 * peak > calls);
+    }
 
-synchronized boolean mayGrow() {
-return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
-}
+    synchronized boolean mayGrow() {
+        return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
+    }
 
-/// @return whether the calls queue elsewhere, so that the limit must not grow
+    /// @return whether the calls queue elsewhere, so that the limit must not grow
     private boolean shrinks(boolean isReached, long now) {
         CallTimes.Verdict verdict = times.judge();
         if (verdict == CallTimes.Verdict.SLOW_ANYWAY && !hadFullHeap) {
@@ -295,7 +311,8 @@ return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
             return false;
         }
         if (isReached) {
-            calls = Math.min(calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
+            calls = Math.min(
+                    calls, Math.max(Math.max(processors, times.trialLimit()), calls - Math.ceilDiv(calls, 10)));
             reason = Reason.QUEUES_ELSEWHERE;
         }
         return isReached;
@@ -315,7 +332,7 @@ return applies && (hadProcessor || reason != Reason.PROCESSORS) && isNeeded();
             return Reason.PROCESSORS;
         }
         Readings.Programs programs = readings.programsOf(function);
-hasPrograms = programs != Readings.Programs.NONE;
+        hasPrograms = programs != Readings.Programs.NONE;
         if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls > processors) {
             return Reason.PROGRAMS;
         }
@@ -323,8 +340,8 @@ hasPrograms = programs != Readings.Programs.NONE;
             return Reason.PROGRAM_MEMORY;
         }
         boolean leaps = !hasEnds && !computed && !hadFullHeap && !hasPrograms && now - piledUp >= CAUTION_NANOS;
-long leap = leaps ? Math.min(4L * calls, heap.surelyFitting()) : 0;
-raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
+        long leap = leaps ? Math.min(4L * calls, heap.surelyFitting()) : 0;
+        raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
         return hadFullHeap ? Reason.FULL_HEAP : Reason.GROWS;
     }
 
@@ -350,14 +367,16 @@ raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
         if (!applies || !isWatched || running < calls || reason == Reason.PROCESSORS) {
             return Optional.empty();
         }
-        return Optional.of(new Reached(calls, switch (reason) {
-            case GROWS, PROCESSORS -> "the node starts more while that pays";
-            case PROGRAMS -> "their programs use all processors";
-            case PROGRAM_MEMORY -> "the machine has no memory for more of their programs";
-            case HEAP -> heap.describe();
-            case FULL_HEAP -> "the heap was full (HYP-RUN-015)";
-            case QUEUES_ELSEWHERE -> times.describe();
-        }));
+        return Optional.of(new Reached(
+                calls,
+                switch (reason) {
+                    case GROWS, PROCESSORS -> "the node starts more while that pays";
+                    case PROGRAMS -> "their programs use all processors";
+                    case PROGRAM_MEMORY -> "the machine has no memory for more of their programs";
+                    case HEAP -> heap.describe();
+                    case FULL_HEAP -> "the heap was full (HYP-RUN-015)";
+                    case QUEUES_ELSEWHERE -> times.describe();
+                }));
     }
 
     /// A limit that is reached, and why it is not higher.

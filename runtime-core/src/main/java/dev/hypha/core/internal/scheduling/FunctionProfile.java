@@ -1,14 +1,15 @@
 package dev.hypha.core.internal.scheduling;
 
-import org.jspecify.annotations.Nullable;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// What one node has learned about the processor time of a function's calls, which is called their work.
 ///
-/// Calls of a function that is not known to compute run without a [Ticket], and only samples show that they compute. From
+/// Calls of a function that is not known to compute run without a [Ticket], and only samples show that they compute.
+/// From
 /// then on each call is measured, until a row of them was light. Only the public methods that a call uses before
 /// it asks the queue are thread-safe.
 public final class FunctionProfile {
@@ -34,7 +35,7 @@ public final class FunctionProfile {
 
     // Kept by the ProcessorQueue.
     int load;
-    
+
     volatile int waiting;
     int exempt;
     long lastStart;
@@ -63,7 +64,7 @@ public final class FunctionProfile {
     ///     other
     public FunctionProfile(boolean background) {
         this.background = background;
-this.limit = new ConcurrencyLimit(!background);
+        this.limit = new ConcurrencyLimit(!background);
     }
 
     /// Whether its calls must ask the [ProcessorQueue] for a processor.
@@ -213,14 +214,14 @@ this.limit = new ConcurrencyLimit(!background);
 
     /// What a new call counts. Less than a processor makes up for the time until a sample finds it waiting.
     int newWeight() {
-if (!computes && limit.applies()) {
-return 0;
-}
+        if (!computes && limit.applies()) {
+            return 0;
+        }
         return !computes ? Ticket.PROCESSOR / 4 : isShort() && oftenWaits() ? Ticket.PROCESSOR / 2 : Ticket.PROCESSOR;
     }
 
-@SuppressWarnings("NonAtomicVolatileUpdate") // changed only under the lock of the queue
-void countWaiting(int change) {
-waiting += change;
-}
+    @SuppressWarnings("NonAtomicVolatileUpdate") // changed only under the lock of the queue
+    void countWaiting(int change) {
+        waiting += change;
+    }
 }

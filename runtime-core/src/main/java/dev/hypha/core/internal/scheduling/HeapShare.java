@@ -2,7 +2,8 @@ package dev.hypha.core.internal.scheduling;
 
 import java.util.concurrent.TimeUnit;
 
-/// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up. What was
+/// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up. What
+/// was
 /// in it before, such as the application's cache, is not theirs. Not thread-safe.
 final class HeapShare {
     /// The part of the free heap that calls may fill. The rest is for garbage, and for what they have yet to allocate.
@@ -39,11 +40,11 @@ final class HeapShare {
     }
 
     /// Forgets that so many calls have run, because they did not fit.
-void overflowedWith(int ran) {
-calls = ran / 2;
-}
+    void overflowedWith(int ran) {
+        calls = ran / 2;
+    }
 
-/// How many fit, but at least as many as have run.
+    /// How many fit, but at least as many as have run.
     int fitting() {
         return fitting(SHARE, liveBefore, heap.live());
     }
@@ -76,7 +77,8 @@ calls = ran / 2;
                 trialCalls = calls;
                 return Math.max(1, calls / 8);
             }
-            boolean isTheirs = calls == trialCalls || 4 * Math.abs(heap.used() - trialUsed) > (calls - trialCalls) * bytesOfEach();
+            boolean isTheirs =
+                    calls == trialCalls || 4 * Math.abs(heap.used() - trialUsed) > (calls - trialCalls) * bytesOfEach();
             trialCalls = -1;
             if (!isTheirs) {
                 begin(heap.used());

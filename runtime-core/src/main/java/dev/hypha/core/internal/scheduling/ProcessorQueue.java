@@ -1,6 +1,5 @@
 package dev.hypha.core.internal.scheduling;
 
-import java.util.stream.Collectors;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.ArrayList;
@@ -10,9 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Lets about as many calls compute on a node as it has processors, and as many of each function run as its
@@ -34,7 +33,7 @@ public final class ProcessorQueue<C> {
 
     private final int processors;
     private final Effects<C> effects;
-private final Readings readings;
+    private final Readings readings;
     private final WaitingLines<C> lines = new WaitingLines<>();
     private final RunningLoad load;
     private final Consents<C> consents;
@@ -47,7 +46,7 @@ private final Readings readings;
     private final Set<FunctionProfile> limited = new LinkedHashSet<>();
 
     public ProcessorQueue(int processors, Effects<C> effects, Readings readings) {
-this.readings = readings;
+        this.readings = readings;
         this.processors = processors;
         this.effects = effects;
         this.load = new RunningLoad(processors);
@@ -60,10 +59,10 @@ this.readings = readings;
     /// Gives a new call a processor, if it need not wait.
     public boolean tryStart(Ticket<C> ticket, long now) {
         if (ticket.function.limit.applies()) {
-watchLimit(ticket.function, now);
-}
-boolean passes = load.letsPass(ticket);
-if (!ticket.function.limit.admits(ticket, now)
+            watchLimit(ticket.function, now);
+        }
+        boolean passes = load.letsPass(ticket);
+        if (!ticket.function.limit.admits(ticket, now)
                 || !(passes || (!ticket.isShort() && load.roomForLong(ticket.weight()) > 0 && nextLong(now) == null))) {
             return false;
         }
@@ -74,7 +73,7 @@ if (!ticket.function.limit.admits(ticket, now)
 
     public void enqueue(Ticket<C> ticket, long now) {
         watchLimit(ticket.function, now);
-if (ticket.line == null) {
+        if (ticket.line == null) {
             lines.add(ticket);
         }
         consents.arrived(ticket, now);
@@ -123,7 +122,7 @@ if (ticket.line == null) {
         load.remove(ticket);
         exemptions.ended(ticket);
         ticket.end(now);
-ticket.endTurn(now);
+        ticket.endTurn(now);
         ticket.state = Ticket.State.OVER;
     }
 
@@ -172,14 +171,13 @@ ticket.endTurn(now);
         return ticket.function.limit.admits(ticket, now) && !silentCallers.contains(ticket.terms.caller());
     }
 
-
     private void grant(Ticket<C> ticket, boolean passes, long now) {
         watched.add(ticket);
-if (ticket.turn == null && ticket.function.limit.applies()) {
-watchLimit(ticket.function, now);
-ticket.turn = ticket.function.limit.turn(ticket.line == null, now);
-}
-lines.remove(ticket, true);
+        if (ticket.turn == null && ticket.function.limit.applies()) {
+            watchLimit(ticket.function, now);
+            ticket.turn = ticket.function.limit.turn(ticket.line == null, now);
+        }
+        lines.remove(ticket, true);
         ticket.grant(now);
         consents.stopsWaiting(ticket);
         exemptions.started(ticket, passes, now);
@@ -207,7 +205,7 @@ lines.remove(ticket, true);
                 if (now - each.granted >= ANSWER_NANOS) {
                     silentCallers.add(each.terms.caller());
                     load.remove(each);
-each.endTurn(now);
+                    each.endTurn(now);
                 }
                 return false;
             }
@@ -261,11 +259,11 @@ each.endTurn(now);
     }
 
     /// The functions whose limits may have to grow.
-public Set<FunctionProfile> mayGrow() {
-return limited.stream().filter(each -> each.limit.mayGrow()).collect(Collectors.toSet());
-}
+    public Set<FunctionProfile> mayGrow() {
+        return limited.stream().filter(each -> each.limit.mayGrow()).collect(Collectors.toSet());
+    }
 
-private void watchLimit(FunctionProfile function, long now) {
+    private void watchLimit(FunctionProfile function, long now) {
         if (!function.limit.isWatched()) {
             limited.add(function);
             function.limit.watch(processors, readings.usedHeap(), now);
@@ -286,19 +284,17 @@ private void watchLimit(FunctionProfile function, long now) {
         return function.limit.turn(false, now);
     }
 
-
-
     // ---- reading
 
     /// How many calls the node should pull from a store, as they would start at once or within moments.
     ///
     /// @param declared the processors that each declares, or 0
     /// @param passLimit as [Ticket#passLimit]
-public int roomToPull(FunctionProfile function, int declared, boolean passLimit, long now) {
-int withinLimit = function.limit.room(processors, passLimit);
-if (declared == 0 && !function.computes()) {
-return withinLimit;
-}
+    public int roomToPull(FunctionProfile function, int declared, boolean passLimit, long now) {
+        int withinLimit = function.limit.room(processors, passLimit);
+        if (declared == 0 && !function.computes()) {
+            return withinLimit;
+        }
         int room;
         if (declared == 0 && function.isShort()) {
             boolean moves = load.hasRoomForShort(function) || now - function.lastStart < Consents.KEPT_NANOS;

@@ -19,8 +19,8 @@ public interface Readings {
 
     HeapBytes heap();
 
-/// The same as [HeapBytes#used], but cheap enough for the first call of a function.
-long usedHeap();
+    /// The same as [HeapBytes#used], but cheap enough for the first call of a function.
+    long usedHeap();
 
     Programs programsOf(FunctionProfile function);
 }

@@ -33,7 +33,7 @@ final class RunningLoad {
         Kind kind = ticket.abandoned || ticket.function.isBackground()
                 ? Kind.BACKGROUND
                 : ticket.isShort() ? Kind.SHORT : Kind.LONG;
-        
+
         remove(ticket);
         ticket.counted = new Part(kind, ticket.weight(), ticket.isActive());
         add(ticket, 1);
@@ -56,7 +56,7 @@ final class RunningLoad {
             ticket.function.load += weight;
             ofPulled += ticket.terms.pulled() ? weight : 0;
         }
-        
+
         active += part.active ? sign : 0;
     }
 

@@ -41,16 +41,16 @@ public final class Ticket<C> {
     long arrival;
     long granted;
 
-/// Its place within the limit of its function, from its grant on.
-ConcurrencyLimit.@Nullable Turn turn;
+    /// Its place within the limit of its function, from its grant on.
+    ConcurrencyLimit.@Nullable Turn turn;
 
-/// Whether only a full heap lets that limit hold it back.
-boolean passesLimit;
+    /// Whether only a full heap lets that limit hold it back.
+    boolean passesLimit;
 
-/// The time until its deadline when it [#arrived]; 0 without one.
-long time;
+    /// The time until its deadline when it [#arrived]; 0 without one.
+    long time;
 
-long arrived;
+    long arrived;
     Consent consent = Consent.GIVEN;
     long consentChanged;
     boolean askedAhead;
@@ -82,8 +82,8 @@ long arrived;
     /// The time that has counted in this way, and does not count again.
     private long prepaid;
 
-/// Whether only so much of its work is left. The next call begins its wait then, and computes when this one ends.
-private boolean isInLastPart;
+    /// Whether only so much of its work is left. The next call begins its wait then, and computes when this one ends.
+    private boolean isInLastPart;
 
     public Ticket(C call, FunctionProfile function, Terms terms) {
         this.call = call;
@@ -92,30 +92,30 @@ private boolean isInLastPart;
     }
 
     /// Lets the call pass the limit of its function, as one does that declares its needs.
-public void passLimit() {
-passesLimit = true;
-}
+    public void passLimit() {
+        passesLimit = true;
+    }
 
-public void dueAt(long deadline, long now) {
-arrived = now;
-time = Math.max(1, deadline - now);
-}
+    public void dueAt(long deadline, long now) {
+        arrived = now;
+        time = Math.max(1, deadline - now);
+    }
 
-/// Hands the turn over to the call, which must end it.
-public ConcurrencyLimit.@Nullable Turn takeTurn() {
-ConcurrencyLimit.@Nullable Turn taken = turn;
-turn = null;
-return taken;
-}
+    /// Hands the turn over to the call, which must end it.
+    public ConcurrencyLimit.@Nullable Turn takeTurn() {
+        ConcurrencyLimit.@Nullable Turn taken = turn;
+        turn = null;
+        return taken;
+    }
 
-void endTurn(long now) {
-ConcurrencyLimit.@Nullable Turn taken = takeTurn();
-if (taken != null) {
-taken.end(now);
-}
-}
+    void endTurn(long now) {
+        ConcurrencyLimit.@Nullable Turn taken = takeTurn();
+        if (taken != null) {
+            taken.end(now);
+        }
+    }
 
-/// Records that the function begins. The call's thread may do that without the queue's lock.
+    /// Records that the function begins. The call's thread may do that without the queue's lock.
     public void begins(long now) {
         began = now;
         sampled = now;
@@ -159,8 +159,8 @@ taken.end(now);
         prepaid += paid;
         if (seen.computes()) {
             prepaid = isInLastPart ? Math.max(0, prepaid - elapsed) : prepaid;
-use((long) (elapsed * speed));
-isInLastPart |= used + prepaid + elapsed >= function.work();
+            use((long) (elapsed * speed));
+            isInLastPart |= used + prepaid + elapsed >= function.work();
             return;
         }
         waited += elapsed;
@@ -223,6 +223,8 @@ isInLastPart |= used + prepaid + elapsed >= function.work();
         if (isDeclared()) {
             return terms.processors * PROCESSOR;
         }
-        return owed == 0 && (!isActive() || (isInLastPart && prepaid > 0)) ? 0 : isLong() ? PROCESSOR : function.newWeight();
+        return owed == 0 && (!isActive() || (isInLastPart && prepaid > 0))
+                ? 0
+                : isLong() ? PROCESSOR : function.newWeight();
     }
 }

@@ -22,10 +22,15 @@ final class WaitingLines<C> {
                     ? Long.compare(one.terms.sequence(), other.terms.sequence())
                     : Long.compare(one.arrival, other.arrival);
 
-    /// @param urgency is equal for calls with about the same time, so that the first of a line is the first to be urgent
-private record Key(Object caller, int priority, FunctionProfile function, int urgency) {
+    /// @param urgency is equal for calls with about the same time, so that the first of a line is the first to be
+    /// urgent
+    private record Key(Object caller, int priority, FunctionProfile function, int urgency) {
         static Key of(Ticket<?> ticket) {
-            return new Key(ticket.terms.caller(), ticket.terms.priority(), ticket.function, ticket.passesLimit ? -1 : Long.numberOfLeadingZeros(ticket.time));
+            return new Key(
+                    ticket.terms.caller(),
+                    ticket.terms.priority(),
+                    ticket.function,
+                    ticket.passesLimit ? -1 : Long.numberOfLeadingZeros(ticket.time));
         }
     }
 

@@ -1,23 +1,25 @@
 package dev.hypha.core.internal.scheduling;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
+import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Random;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.concurrent.TimeUnit;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.Function;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.Waits;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.Computes;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.RunsProgram;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.Queries;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
-import dev.hypha.core.internal.scheduling.SimulatedWorker.WaitsUntil;
 
-/// Batches that a fixed pool of threads passes, and programs that rely on all calls running at once. All times are virtual
+/// Batches that a fixed pool of threads passes, and programs that rely on all calls running at once. All times are
+/// virtual
 /// milliseconds.
 class ConcurrencyLimitTest {
     private SimulatedWorker worker = new SimulatedWorker(2);
@@ -103,10 +105,10 @@ class ConcurrencyLimitTest {
         for (int i = 0; i < 4_000; i++) {
             worker.spawn(function, 1, new Waits(i < 2_000 ? 100 : 2_000));
             worker.pass(5);
-if (i == 300) {
-atMost(700, function.longestDelay); // until the node knows the function
-function.longestDelay = 0;
-}
+            if (i == 300) {
+                atMost(700, function.longestDelay); // until the node knows the function
+                function.longestDelay = 0;
+            }
         }
         worker.finish();
 
@@ -126,7 +128,8 @@ function.longestDelay = 0;
 
     @Test
     void callsThatWaitForEachOtherGetMoreThanTheirShareOfTheHeapAtLast() {
-        worker.spawn(function, 20, new Allocates(36), new Computes(50), new WaitsUntil(() -> function.mostAtOnce == 20));
+        worker.spawn(
+                function, 20, new Allocates(36), new Computes(50), new WaitsUntil(() -> function.mostAtOnce == 20));
         worker.finish();
 
         atMost(600_000, function.lastEnd);

@@ -64,7 +64,7 @@ class ProcessorQueueTest implements Effects<String> {
                 new Ticket<>(
                         call, function, new Ticket.Terms(call.charAt(0), priority, tickets.size(), declared, false)));
         tickets.get(call).passLimit();
-return tickets.get(call);
+        return tickets.get(call);
     }
 
     private void arrive(Ticket<String> ticket) {
@@ -118,7 +118,7 @@ return tickets.get(call);
         }
         assertEquals(List.of("a1", "a2", "c1", "a3", "b1", "a4", "b2", "a5", "a6"), order);
         pass(200);
-assertTrue(queue.isIdle());
+        assertTrue(queue.isIdle());
     }
 
     @Test
@@ -244,5 +244,4 @@ assertTrue(queue.isIdle());
         pass(200);
         assertEquals(List.of("a4"), reported);
     }
-
 }

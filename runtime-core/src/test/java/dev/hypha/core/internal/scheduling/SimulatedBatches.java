@@ -213,7 +213,7 @@ final class SimulatedBatches {
 
         void tick() {
             queue.sample(_ -> Activity.COMPUTES, now);
-queue.adjustLimits(now);
+            queue.adjustLimits(now);
             queue.advance(now);
             after(TICK, this::tick);
         }
@@ -251,7 +251,7 @@ queue.adjustLimits(now);
         public void start(Call call) {
             call.runs++;
             call.ticket.begins(now);
-call.ticket.turn.begin(now);
+            call.ticket.turn.begin(now);
             change(() -> running.add(call));
         }
 

@@ -1,18 +1,18 @@
 package dev.hypha.core.internal.scheduling;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.hypha.core.Programs;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.function.Consumer;
 import java.util.List;
-import java.util.ArrayDeque;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
-import java.util.function.IntSupplier;
+import java.util.function.Consumer;
 
-/// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use a
+/// One node with a heap of 1,000 MB, in virtual time. Its calls are lists of steps that wait, compute, allocate, or use
+/// a
 /// pool of ten connections.
 final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     private static final int TICK_MILLIS = 20;
@@ -47,9 +47,9 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
         private final Ticket<Call> ticket;
         private final int arrived = millis;
         private double done;
-private boolean isMeasured;
+        private boolean isMeasured;
         private int megabytes;
-private long started;
+        private long started;
 
         private Call(Function function, List<Step> steps) {
             this.function = function;
@@ -104,7 +104,9 @@ private long started;
             millis++;
             work();
             if (millis % TICK_MILLIS == 0) {
-                running.stream().filter(each -> each.steps.peek() instanceof Computes).forEach(this::measure);
+                running.stream()
+                        .filter(each -> each.steps.peek() instanceof Computes)
+                        .forEach(this::measure);
                 queue.sample(each -> each.steps.peek() instanceof Computes ? Activity.COMPUTES : Activity.WAITS, now());
                 queue.adjustLimits(now());
             }
@@ -115,16 +117,19 @@ private long started;
     }
 
     /// A node measures a call of a function that is not known to compute only when it finds it computing.
-private void measure(Call call) {
-if (!call.isMeasured) {
-call.isMeasured = true;
-call.ticket.began(call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS));
-}
-queue.watch(call.ticket, now());
-}
+    private void measure(Call call) {
+        if (!call.isMeasured) {
+            call.isMeasured = true;
+            call.ticket.began(call.started, now() - call.started > MILLISECONDS.toNanos(TICK_MILLIS));
+        }
+        queue.watch(call.ticket, now());
+    }
 
-private long busy() {
-        return running.stream().map(each -> each.steps.peek()).filter(step -> step instanceof Computes || step instanceof RunsProgram).count();
+    private long busy() {
+        return running.stream()
+                .map(each -> each.steps.peek())
+                .filter(step -> step instanceof Computes || step instanceof RunsProgram)
+                .count();
     }
 
     private void work() {
@@ -170,13 +175,13 @@ private long busy() {
     public void start(Call call) {
         Function function = call.function;
         running.add(call);
-call.started = now();
+        call.started = now();
         function.mostAtOnce = Math.max(function.mostAtOnce, ++function.running);
         function.longestDelay = Math.max(function.longestDelay, millis - call.arrived);
         if (function.profile.computes()) {
-call.isMeasured = true;
-call.ticket.begins(now());
-}
+            call.isMeasured = true;
+            call.ticket.begins(now());
+        }
         if (call.ticket.turn != null) {
             call.ticket.turn.begin(now());
         }
@@ -205,7 +210,9 @@ call.ticket.begins(now());
 
     @Override
     public Programs programsOf(FunctionProfile function) {
-        if (running.stream().noneMatch(each -> each.function.profile.equals(function) && each.steps.peek() instanceof RunsProgram)) {
+        if (running.stream()
+                .noneMatch(
+                        each -> each.function.profile.equals(function) && each.steps.peek() instanceof RunsProgram)) {
             return Programs.NONE;
         }
         return busy() >= processors ? Programs.USE_ALL_PROCESSORS : Programs.HAVE_ROOM;
