@@ -234,6 +234,8 @@ public final class ConcurrencyLimit {
         renewed = piledUp = now;
     }
 
+    /// Adjusts the limit if that is due.
+    ///
     /// @param othersCompute whether calls of other functions have computed, and so may be what fills the heap
     /// @return false if no call runs or waits, so that it needs no further ticks
     synchronized boolean tick(FunctionProfile function, Readings readings, boolean othersCompute, long now) {
