@@ -3,7 +3,6 @@ package dev.hypha.core.internal.scheduling;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hypha.core.Programs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
