@@ -381,6 +381,11 @@ public final class ConcurrencyLimit {
                 }));
     }
 
+    /// As [#reached], but empty for a call that may pass the limit.
+    public synchronized Optional<Reached> reachedBy(Ticket<?> ticket) {
+        return ticket.passesLimit && !hadFullHeap ? Optional.empty() : reached();
+    }
+
     /// A limit that is reached, and why it is not higher.
     public record Reached(int calls, String reason) {}
 }
