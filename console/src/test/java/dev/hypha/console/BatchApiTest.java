@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,19 @@ class BatchApiTest {
 
     private static volatile boolean released;
 
+    private static final Semaphore CONNECTION = new Semaphore(1, true);
+
+    /// More calls at once only wait longer, so its limit stays low.
+    @DistributedFunction(name = "use-connection")
+    static void useConnection() throws InterruptedException {
+        CONNECTION.acquire();
+        try {
+            Thread.sleep(50);
+        } finally {
+            CONNECTION.release();
+        }
+    }
+
     /// Ignores the request to stop.
     @DistributedFunction(name = "spin")
     static void spin() {
@@ -73,6 +87,28 @@ class BatchApiTest {
 
     private void await(String path, String pointer, String expected) throws Exception {
         api.await(path, answer -> answer.ok().at(pointer).asText().equals(expected));
+    }
+
+    @Test
+    void callsThatWaitForTheirLimitDoNotLackAProcessor() throws Exception {
+        for (int i = 0; i < 1_000; i++) {
+            var unused = worker.spawn(BatchApiTestCalls.useConnection());
+        }
+
+        api.await(
+                "nodes",
+                answer -> answer.ok().at("/nodes/0/limits/0/waiting").asInt() > 0
+                        && answer.ok()
+                                        .at("/nodes/0/processors/waitingForProcessor")
+                                        .asInt(-1)
+                                == 0);
+        api.await(
+                "overview",
+                answer -> answer.ok()
+                        .toString()
+                        .matches(".*cannot start yet because of the function's limit \\(a runs \\d+ at once: \\w.*"));
+        Await.until(() ->
+                readings.join().waitingForProcessor() == 0 && readings.join().queued() > 0);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FanOut;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTasks;
 import dev.hypha.core.NodeActivity;
@@ -230,6 +231,12 @@ final class Operations {
     @DistributedFunction(name = "dev.hypha.cluster.processors", idempotent = true)
     ProcessorLoad processors() {
         return started().inspection().processors();
+    }
+
+    /// Returns the limits of functions for which calls wait on the node.
+    @DistributedFunction(name = "dev.hypha.cluster.limits", idempotent = true)
+    List<FunctionLimit> limits() {
+        return started().inspection().limits();
     }
 
     /// Returns whether some tasks compute, wait by themselves, or wait for a processor.

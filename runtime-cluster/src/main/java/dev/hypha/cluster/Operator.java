@@ -17,6 +17,7 @@ import dev.hypha.core.EndedQuery;
 import dev.hypha.core.EndedTasks;
 import dev.hypha.core.FanOut;
 import dev.hypha.core.FunctionInfo;
+import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionWaits;
 import dev.hypha.core.NamedTask;
 import dev.hypha.core.NamedTasks;
@@ -327,6 +328,14 @@ public final class Operator {
     /// @throws InterruptedException if interrupted while waiting
     public Answers<ProcessorLoad> processors() throws InterruptedException {
         return ask(OperationsCalls.processors(), workers()).withoutOlder();
+    }
+
+    /// Returns the limits of functions for which calls wait on each node. It needs the permission `read-state`.
+    ///
+    /// @return the answers, without the nodes of older versions
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<List<FunctionLimit>> limits() throws InterruptedException {
+        return ask(OperationsCalls.limits(), workers()).withoutOlder();
     }
 
     /// Returns whether some tasks compute, wait by themselves, or wait for a processor. It needs the permission

@@ -218,6 +218,13 @@ public final class Inspection {
         return ProcessorLoad.of(node.executions(), _ -> true);
     }
 
+    /// The limits of functions for which calls wait here.
+    ///
+    /// @return ordered by function
+    public List<FunctionLimit> limits() {
+        return FunctionLimit.of(node.executions().processors());
+    }
+
     /// Whether abandoned calls hold all processors. Unlike [#processors], this takes no time.
     ///
     /// @return true while the node is not ready for that reason

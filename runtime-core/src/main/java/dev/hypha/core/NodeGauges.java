@@ -68,7 +68,7 @@ final class NodeGauges implements NodeReadings {
     public int queued() {
         return node.executions().gate().queued()
                 + node.executions().reservations().queued()
-                + waitingForProcessor();
+                + node.executions().processors().waiting();
     }
 
     @Override
@@ -88,7 +88,11 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public int waitingForProcessor() {
-        return node.executions().processors().waiting();
+        Processors processors = node.executions().processors();
+        int limited = FunctionLimit.of(processors).stream()
+                .mapToInt(FunctionLimit::waiting)
+                .sum();
+        return Math.max(0, processors.waiting() - limited);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.hypha.core;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import java.util.Optional;
 
-/// Whether a call uses a processor at one moment. Calls that wait for a slot, for resources or for a node have none of
-/// these states.
+/// Whether a call uses a processor at one moment. Calls that wait for a slot, for resources, for a node or for a
+/// [FunctionLimit] have none of these states.
 public enum ProcessorUse {
     /// Its function computes.
     COMPUTES,
@@ -15,7 +15,7 @@ public enum ProcessorUse {
 
     static Optional<ProcessorUse> of(Execution execution) {
         if (execution.state().waitsFor(Wait.PROCESSOR)) {
-            return Optional.of(WAITS_FOR_PROCESSOR);
+            return FunctionLimit.holding(execution).isPresent() ? Optional.empty() : Optional.of(WAITS_FOR_PROCESSOR);
         }
         if (!execution.isStarted()) {
             return Optional.empty();

@@ -38,6 +38,7 @@ public final class RuntimeLibrary implements Library {
                 "activity",
                 "totals",
                 "processors",
+                "limits",
                 "processor-uses",
                 "timeline",
                 "ended",

@@ -93,6 +93,7 @@ class MixedClusterTest {
                     operator.applications(),
                     operator.waits(),
                     operator.avoidances(),
+                    operator.limits(),
                     operator.totals(),
                     operator.fanOut(new TaskId(1, 1)))) {
                 assertTrue(addition.isComplete(), addition::toString);

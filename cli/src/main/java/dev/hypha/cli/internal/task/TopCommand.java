@@ -9,6 +9,7 @@ import dev.hypha.cli.internal.support.Table;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.Operator;
+import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeLoad;
 import dev.hypha.core.ProcessorLoad;
@@ -55,13 +56,20 @@ final class TopCommand extends OperatorCommand {
     /// The loads at one moment.
     ///
     /// @param processors without the nodes of older versions
-    private record Look(Answers<NodeLoad> answers, long nanos, Map<NodeId, ProcessorLoad> processors) {
+    /// @param limits likewise
+    private record Look(
+            Answers<NodeLoad> answers,
+            long nanos,
+            Map<NodeId, ProcessorLoad> processors,
+            Map<NodeId, List<FunctionLimit>> limits) {
         static Look at(Operator operator) throws InterruptedException {
             Answers<NodeLoad> loads = operator.load();
+            Operator answering = operator.asking(loads.answered().keySet());
             return new Look(
                     loads,
                     System.nanoTime(),
-                    operator.asking(loads.answered().keySet()).processors().answered());
+                    answering.processors().answered(),
+                    answering.limits().answered());
         }
 
         Optional<ProcessorLoad> processorsOf(NodeId node) {
@@ -169,7 +177,19 @@ final class TopCommand extends OperatorCommand {
         } else {
             functions.print(out());
         }
+        printLimits(now);
         out().flush();
+    }
+
+    private void printLimits(Look now) {
+        if (now.limits.values().stream().allMatch(List::isEmpty)) {
+            return;
+        }
+        Table table = new Table("FUNCTION", "NODE", "WAITS-FOR-LIMIT", "LIMIT");
+        now.limits.forEach((node, limits) ->
+                limits.forEach(each -> table.add(each.function(), node.name(), "" + each.waiting(), each.describe())));
+        out().println();
+        table.print(out());
     }
 
     private static String computing(ProcessorLoad load) {
@@ -227,6 +247,11 @@ final class TopCommand extends OperatorCommand {
                 each.put("waitingWorkSeconds", JsonOutput.seconds(it.waitingWork()));
                 each.put("stuck", it.stuck());
             });
+            each.put(
+                    "limits",
+                    now.limits.getOrDefault(node, List.of()).stream()
+                            .map(TopCommand::limitJson)
+                            .toList());
             nodes.add(each);
         });
         List<Map<String, Object>> functions = new ArrayList<>();
@@ -243,6 +268,15 @@ final class TopCommand extends OperatorCommand {
         json.put("nodes", nodes);
         json.put("functions", functions);
         json.put("unanswered", unanswered(now.answers));
+        return json;
+    }
+
+    private static Map<String, Object> limitJson(FunctionLimit limit) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("function", limit.function());
+        json.put("calls", limit.calls());
+        json.put("reason", limit.reason());
+        json.put("waiting", limit.waiting());
         return json;
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hypha.JoinHandle;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
@@ -11,9 +12,12 @@ import dev.hypha.cli.LiveCluster;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.ProcessorUse;
 import dev.hypha.testkit.internal.Await;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +32,19 @@ class ProcessorCommandsTest {
             """;
 
     private static volatile boolean released;
+
+    private static final Semaphore CONNECTION = new Semaphore(1, true);
+
+    /// More calls at once only wait longer, so its limit stays low.
+    @DistributedFunction(name = "use-connection")
+    static void useConnection() throws InterruptedException {
+        CONNECTION.acquire();
+        try {
+            Thread.sleep(50);
+        } finally {
+            CONNECTION.release();
+        }
+    }
 
     @DistributedFunction(name = "spin")
     static void spin() {
@@ -73,6 +90,34 @@ class ProcessorCommandsTest {
         } finally {
             released = true;
         }
+    }
+
+    @Test
+    void topGivesALimitAndItsReason(@TempDir Path folder) throws Exception {
+        try (LiveCluster cluster = new LiveCluster(folder, POLICY)) {
+            cluster.node("a");
+            ClusterRuntime client = cluster.client("web");
+            cluster.issueClient("reader");
+            List<JoinHandle<Void>> batch = IntStream.range(0, 2_000)
+                    .mapToObj(_ -> client.spawn(ProcessorCommandsTestCalls.useConnection()))
+                    .toList();
+
+            Await.value(
+                    () -> run(cluster, "top", "--once", "--every", "1ms"),
+                    table -> table.matches("(?s).*\\nuse-connection +a +[1-9]\\d* +\\d+ at once: \\w.*"));
+            List<?> limits = Await.value(() -> limitsAsJson(cluster), all -> !all.isEmpty());
+            batch.forEach(JoinHandle::cancel);
+
+            Map<?, ?> limit = (Map<?, ?>) limits.getFirst();
+            assertEquals(Set.of("function", "calls", "reason", "waiting"), limit.keySet());
+            assertEquals("use-connection", limit.get("function"));
+        }
+    }
+
+    private static List<?> limitsAsJson(LiveCluster cluster) throws IOException {
+        Map<String, Object> json = JSON.std.mapFrom(run(cluster, "top", "--once", "--every", "1ms", "-o", "json"));
+        Map<?, ?> node = (Map<?, ?>) ((List<?>) json.get("nodes")).getFirst();
+        return (List<?>) node.get("limits");
     }
 
     private static String run(LiveCluster cluster, String... command) {

@@ -176,19 +176,29 @@ final class FunctionDiagnosis {
                 Severity.SLOW,
                 withoutPackages(function) + " waits to start",
                 Finding.text(activity.load().queued(), "task")
-                        + " cannot start yet for lack of " + lacking(function) + "; the oldest has waited for "
+                        + " cannot start yet " + whyQueued(function) + "; the oldest has waited for "
                         + Finding.text(activity.longestWait()) + "." + consequences(function),
                 link(function) + "&show=queued"));
     }
 
-    private String lacking(String function) {
+    private String whyQueued(String function) {
         boolean lacksProcessor = workers.stream()
                 .flatMap(worker -> worker.details().processors().stream())
                 .anyMatch(load -> load.functions()
                                 .getOrDefault(function, ProcessorLoad.Calls.NONE)
                                 .waitingForProcessor()
                         > 0);
-        return lacksProcessor ? "a processor" : "a slot, a resource or a node";
+        List<String> limits = workers.stream()
+                .flatMap(worker -> worker.details().limits().stream()
+                        .filter(limit -> limit.function().equals(function))
+                        .map(limit -> worker.member().id() + " runs " + limit.describe()))
+                .toList();
+        if (limits.isEmpty()) {
+            return lacksProcessor ? "for lack of a processor" : "for lack of a slot, a resource or a node";
+        }
+        return (lacksProcessor ? "for lack of a processor, and " : "") + "because of the function's limit ("
+                + limits.stream().limit(NODES_NAMED_MAX).collect(Collectors.joining("; "))
+                + (limits.size() > NODES_NAMED_MAX ? "; more nodes have one)" : ")");
     }
 
     private static String link(String function) {

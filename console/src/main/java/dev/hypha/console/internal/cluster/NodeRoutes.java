@@ -16,6 +16,7 @@ import dev.hypha.console.spi.QueryParameter;
 import dev.hypha.console.spi.Route;
 import dev.hypha.core.Avoidance;
 import dev.hypha.core.FunctionActivity;
+import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.NodeLoad;
 import dev.hypha.security.Access;
@@ -45,6 +46,7 @@ final class NodeRoutes {
     /// @param release that of Hypha; empty until the node has answered, and when it is gone
     /// @param failures the functions that have failed there, those with most recent failures first
     /// @param avoidedBy the callers that send calls of a function elsewhere, because these fail only there
+    /// @param limits those of its functions for which calls wait
     record NodeRow(
             NodeId name,
             ClusterNode.State state,
@@ -61,7 +63,8 @@ final class NodeRoutes {
             Optional<ApplicationVersion> application,
             List<NodeFailures> failures,
             List<Avoidance> avoidedBy,
-            Optional<ProcessorUsage> processors) {}
+            Optional<ProcessorUsage> processors,
+            List<FunctionLimit> limits) {}
 
     /// The failed attempts of one function on a node.
     ///
@@ -147,7 +150,8 @@ final class NodeRoutes {
                 worker.details().application(),
                 worker.activity().map(NodeRoutes::failures).orElse(List.of()),
                 worker.details().avoidances(),
-                worker.activity().flatMap(_ -> worker.details().processors()).map(ProcessorUsage::of));
+                worker.activity().flatMap(_ -> worker.details().processors()).map(ProcessorUsage::of),
+                worker.activity().isPresent() ? worker.details().limits() : List.of());
     }
 
     private static List<NodeFailures> failures(NodeActivity activity) {

@@ -5,6 +5,7 @@ import dev.hypha.NodeId;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ApplicationVersion;
 import dev.hypha.cluster.Operator;
+import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.NodeActivity;
 import dev.hypha.core.ProcessorLoad;
 import dev.hypha.spi.internal.BackgroundLoop;
@@ -36,6 +37,8 @@ final class NodeWatch {
 
     /// False once the worker is known to have a version that does not.
     private boolean reportsProcessors = true;
+
+    private boolean reportsLimits = true;
 
     /// A report of the worker, and the rates since the one before.
     record Reading(NodeActivity activity, long nanos, Series.Sample sample) {}
@@ -90,7 +93,8 @@ final class NodeWatch {
                     application,
                     mayHaveSlowParents(activity) ? operator.waits().answered().getOrDefault(node, Map.of()) : Map.of(),
                     operator.avoidances().answered().getOrDefault(node, List.of()),
-                    askForProcessors());
+                    askForProcessors(),
+                    askForLimits(activity));
         }
     }
 
@@ -101,6 +105,17 @@ final class NodeWatch {
         Answers<ProcessorLoad> answers = operator.processors();
         reportsProcessors = !answers.answered().isEmpty() || !answers.isComplete();
         return Optional.ofNullable(answers.answered().get(node));
+    }
+
+    private List<FunctionLimit> askForLimits(NodeActivity activity) throws InterruptedException {
+        if (!reportsLimits
+                || activity.functions().values().stream()
+                        .allMatch(each -> each.load().queued() == 0)) {
+            return List.of();
+        }
+        Answers<List<FunctionLimit>> answers = operator.limits();
+        reportsLimits = !answers.answered().isEmpty() || !answers.isComplete();
+        return answers.answered().getOrDefault(node, List.of());
     }
 
     private static boolean mayHaveSlowParents(NodeActivity activity) {

@@ -39,7 +39,8 @@ function cells(node) {
       ${processors?.stuck && html` <${Badge} state="stuck" />`}
       ${node.silence && html` <${Badge} state="silent" /><br /><small>${node.silence}</small>`}
       ${failed > 0 && html`<br /><small><a href=${failedTasks(name)}>${count(failed)} failed in 5 min</a></small>`}`,
-    usage && html`${count(usage.slotsTaken)} of ${count(usage.slots)}<br /><small>${count(usage.queued)} queued</small>`,
+    usage && html`${count(usage.slotsTaken)} of ${count(usage.slots)}<br /><small>${count(usage.queued)} queued</small>
+      ${node.limits.map((it) => html`<br /><small>${short(it.function)}, ${count(it.calls)} at once: ${it.reason}</small>`)}`,
     usage && html`${Math.round(100 * usage.cpuLoad)} %
       ${processors && processorPhrases(processors).map((it) => html`<br /><small>${it}</small>`)}
       ${processors?.waitingWorkSeconds > 0 && html`<br /><small>about ${duration(processors.waitingWorkSeconds)} of work waits</small>`}`,

@@ -86,7 +86,7 @@ function Lane({ lane, axis, filtered }) {
   const { placed, rows } = inRows(lane);
   const pixels = Math.min(ROW_PIXELS, LANE_PIXELS_MAX / rows);
   const others = queued - processors.waitingForProcessor;
-  const phrases = [...processorPhrases(processors), ...(others > 0 ? [`${count(others)} queued for a slot or resources`] : [])];
+  const phrases = [...processorPhrases(processors), ...(others > 0 ? [`${count(others)} queued for a slot, resources or their function's limit`] : [])];
   return html`<div class="lane" role="group" aria-label=${node}>
     <div>
       <b>${node}</b> ${processors.stuck && html`<${Badge} state="stuck" />`}<br />

@@ -179,7 +179,7 @@ class FindingsAcrossNodesTest {
                     new ClusterNode(id, 1, List.of(), facts, ClusterNode.State.ACTIVE),
                     Optional.of(activity),
                     Optional.empty(),
-                    new WorkerDetails(release, application, waits, List.of(), Optional.empty()));
+                    new WorkerDetails(release, application, waits, List.of(), Optional.empty(), List.of()));
         }
     }
 }
