@@ -170,6 +170,7 @@ public record ClusterConfig(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
                 ConfigKey.EXIT_WHEN_STUCK_FOR.text(),
                 ConfigKey.REPLICA.text(),
+                ConfigKey.SLOW_START.text(),
                 ConfigKey.NODE_SETUPS.text(),
                 ConfigKey.LOG_CONTEXT_KEYS.text(),
                 ConfigKey.APPLICATION_VERSION.text());
@@ -230,6 +231,13 @@ public record ClusterConfig(
     /// @return the value of `node-setups`
     public boolean nodeSetups() {
         return observation.settings().containsKey(ConfigKey.NODE_SETUPS.text());
+    }
+
+    /// Whether a node starts few calls of a function at first, and more while that pays.
+    ///
+    /// @return the value of `slow-start`
+    public boolean slowStart() {
+        return !"false".equals(observation.settings().get(ConfigKey.SLOW_START.text()));
     }
 
     /// The keys of `log.context-keys`.

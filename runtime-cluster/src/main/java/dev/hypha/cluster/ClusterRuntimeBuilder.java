@@ -328,6 +328,16 @@ public final class ClusterRuntimeBuilder {
         return this;
     }
 
+    /// Sets whether a node starts few calls of a function at first, and more while that pays. Without slow start it
+    /// starts another call whenever one is blocked, which can fill the heap or exhaust a connection pool.
+    ///
+    /// @param enabled true by default
+    /// @return this builder
+    public ClusterRuntimeBuilder slowStart(boolean enabled) {
+        settings.slowStart = enabled;
+        return this;
+    }
+
     /// Sends entries of the spawning thread's MDC with each call. The function has them in its MDC, and passes them on
     /// to its children.
     ///

@@ -49,6 +49,7 @@ final class ClusterSettings {
     boolean replicaIfTaken;
     boolean connectInBackground;
     boolean holdCalls;
+    boolean slowStart = true;
     final Set<String> logContextKeys = new LinkedHashSet<>();
     Function<CatalogueSet, ValueCodec> codec = ForyCodec::new;
 
@@ -145,6 +146,7 @@ final class ClusterSettings {
         insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
         exitWhenStuckFor = config.exitWhenStuckFor().or(() -> exitWhenStuckFor);
+        slowStart = slowStart && config.slowStart();
         logContextKeys.addAll(config.logContextKeys());
         config.settings().forEach(setups::setting);
         if (config.nodeSetups()) {

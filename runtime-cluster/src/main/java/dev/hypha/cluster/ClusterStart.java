@@ -13,6 +13,7 @@ import dev.hypha.core.NodeSpec.NodeIdentity;
 import dev.hypha.core.Observation;
 import dev.hypha.core.Peers;
 import dev.hypha.core.PreparedNode;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.discovery.CombinedDiscovery;
 import dev.hypha.discovery.Discovery;
 import dev.hypha.membership.Member;
@@ -198,6 +199,7 @@ record ClusterStart(
         });
         @Nullable ClusterControl control = null;
         try {
+            NodeBridge.of(node).slowStart(settings.slowStart);
             node.logContextKeys(List.copyOf(settings.logContextKeys));
             QuorumGuard quorum = new QuorumGuard(node, society);
             if (identity.runsCalls()) {

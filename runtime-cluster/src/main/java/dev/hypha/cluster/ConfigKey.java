@@ -29,6 +29,7 @@ enum ConfigKey {
     SECURITY_POLICY("security.policy", Kind.PATH, ""),
     SECURITY_POLICY_MODE("security.policy-mode", Kind.TEXT, "enforce"),
     CONCURRENCY("concurrency", Kind.NUMBER, String.valueOf(NodeOptions.DEFAULT.concurrency())),
+    SLOW_START("slow-start", Kind.FLAG, "true"),
     QUEUE_LENGTH("queue-length", Kind.NUMBER, String.valueOf(NodeOptions.DEFAULT.queueLength())),
     CANCEL_GRACE("cancel-grace", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.cancelGrace())),
     PLACEMENT_TIMEOUT("placement-timeout", Kind.DURATION, Durations.text(NodeOptions.DEFAULT.placementTimeout())),

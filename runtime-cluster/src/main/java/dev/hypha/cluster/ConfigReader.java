@@ -184,6 +184,9 @@ final class ConfigReader {
                 said.put(key.text(), "true");
             }
         }
+        if (!flag(ConfigKey.SLOW_START)) {
+            said.put(ConfigKey.SLOW_START.text(), "false");
+        }
         value(ConfigKey.EXIT_WHEN_STUCK_FOR, "never, or a duration such as 30s or 2m", ConfigReader::durationOrNever)
                 .ifPresent(time -> said.put(ConfigKey.EXIT_WHEN_STUCK_FOR.text(), time.toString()));
         optional(ConfigKey.APPLICATION_VERSION, "a text", text -> text)

@@ -53,6 +53,7 @@ public final class ConfiguredRuntime implements RuntimeProvider {
     private static LocalRuntime startLocal(ClusterConfig config, Consumer<LocalRuntimeBuilder> change) {
         LocalRuntimeBuilder builder = LocalRuntime.builder()
                 .options(config.options())
+                .slowStart(config.slowStart())
                 .logContextKeys(config.logContextKeys().toArray(String[]::new))
                 .transport(config.local().transport())
                 .observation(config.observation().forListeners());

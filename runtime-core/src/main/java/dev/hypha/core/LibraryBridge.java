@@ -110,6 +110,11 @@ final class LibraryBridge implements NodeBridge {
     }
 
     @Override
+    public void slowStart(boolean enabled) {
+        node.executions().processors().slowStart(enabled);
+    }
+
+    @Override
     public Map<String, Long> held() {
         return Holdings.of(node);
     }

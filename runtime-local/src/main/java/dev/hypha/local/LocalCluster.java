@@ -42,7 +42,8 @@ record LocalCluster(
         NodeOptions options,
         Authorizer authorizer,
         List<RuntimeListener> listeners,
-        List<String> logContextKeys) {
+        List<String> logContextKeys,
+        boolean slowStart) {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
     /// Starts the nodes without connecting them. If one fails, the nodes that were started before are closed.
@@ -69,6 +70,7 @@ record LocalCluster(
                         new Observation(listeners, Optional::empty),
                         each.options(options))));
                 nodes.getLast().logContextKeys(logContextKeys);
+                NodeBridge.of(nodes.getLast()).slowStart(slowStart);
                 nodes.getLast().setUpBy(prepared);
             }
         } catch (RuntimeException e) {

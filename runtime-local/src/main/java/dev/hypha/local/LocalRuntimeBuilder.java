@@ -37,6 +37,7 @@ public final class LocalRuntimeBuilder {
     private final List<RuntimeListener> listeners = new ArrayList<>();
     private Map<String, String> observation = Map.of();
     private boolean closeOnShutdown;
+    private boolean slowStart = true;
     private final Set<String> logContextKeys = new LinkedHashSet<>();
 
     LocalRuntimeBuilder() {}
@@ -202,6 +203,16 @@ public final class LocalRuntimeBuilder {
         return this;
     }
 
+    /// Sets whether a node starts few calls of a function at first, and more while that pays. Without slow start it
+    /// starts another call whenever one is blocked, which can fill the heap or exhaust a connection pool.
+    ///
+    /// @param enabled true by default
+    /// @return this builder
+    public LocalRuntimeBuilder slowStart(boolean enabled) {
+        slowStart = enabled;
+        return this;
+    }
+
     /// Sends entries of the spawning thread's MDC with each call. The function has them in its MDC, and passes them on
     /// to its children.
     ///
@@ -235,7 +246,8 @@ public final class LocalRuntimeBuilder {
                             options,
                             authorizer,
                             all,
-                            List.copyOf(logContextKeys))));
+                            List.copyOf(logContextKeys),
+                            slowStart)));
         } catch (RuntimeException e) {
             prepared.close();
             throw e;

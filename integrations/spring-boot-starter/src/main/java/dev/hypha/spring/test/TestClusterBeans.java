@@ -38,6 +38,7 @@ final class TestClusterBeans {
         config.identity().taints().forEach(worker::taint);
         config.identity().resources().forEach(worker::resource);
         config.settings().forEach(worker::setting);
+        worker.slowStart(config.slowStart());
         if (config.nodeSetups()) {
             worker.setupsOnClassPath();
         }

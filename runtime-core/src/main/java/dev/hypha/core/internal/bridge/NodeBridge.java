@@ -85,6 +85,10 @@ public interface NodeBridge {
     /// Runs calls that a library has stored.
     CallHost calls();
 
+    /// Sets whether the node starts few calls of a function at first, and more while that pays. Called before it
+    /// takes calls.
+    void slowStart(boolean enabled);
+
     /// All that the node holds for calls, such as slots, credit and entries of tables. It is empty at rest.
     Map<String, Long> held();
 
