@@ -100,7 +100,7 @@ public interface NodeReadings {
         return Map.of();
     }
 
-    /// Whether abandoned calls hold all processors.
+    /// Whether abandoned calls hold all processors, or a full heap has left a class unusable.
     ///
     /// @return true while the node is not ready for that reason
     default boolean stuck() {

@@ -203,6 +203,7 @@ record ClusterStart(
             node.logContextKeys(List.copyOf(settings.logContextKeys));
             QuorumGuard quorum = new QuorumGuard(node, society);
             if (identity.runsCalls()) {
+                FailureClasses.initialize();
                 quorum.fenceUntilFirstView();
             }
             List<NodeService> configured = startServices(node, Map.copyOf(settings.services));

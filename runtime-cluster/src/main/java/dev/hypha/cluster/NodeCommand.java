@@ -193,6 +193,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
         drainAtEnd(runtime, configured.options().drainTimeout());
         ErrorGuard.whenFatal(this::giveUp);
+        new ThrashingExit(ThrashingExit.PERIOD).start();
         noteUnsetSections(configured);
         sayReady(runtime);
         DrainReport report = leftByItself(runtime); // a signal runs the shutdown hook instead

@@ -9,7 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 
 /// Drains a worker and ends its process when abandoned calls have held all its processors for some time. Java cannot
-/// stop their threads, so only a restart brings the processors back.
+/// stop their threads, so only a restart brings the processors back. The same holds for a class that a full heap has
+/// left unusable.
 final class StuckExit {
     private static final Logger LOG = NodeLog.of(StuckExit.class);
     private static final Duration LOOK = Duration.ofMillis(250);
@@ -57,7 +58,8 @@ final class StuckExit {
     private void exit() {
         try {
             LOG.error(
-                    "HYP-RUN-014 node {} has been stuck for {} (exit-when-stuck-for); it drains, and its process ends with the status {}",
+                    "{} node {} has been stuck for {} (exit-when-stuck-for); it drains, and its process ends with the status {}",
+                    runtime.inspection().processors().total().abandoned() > 0 ? "HYP-RUN-014" : "HYP-RUN-021",
                     runtime.self().id(),
                     Durations.text(patience),
                     NodeCommand.BROKEN);

@@ -225,7 +225,8 @@ public final class Inspection {
         return FunctionLimit.of(node.executions().processors());
     }
 
-    /// Whether abandoned calls hold all processors. Unlike [#processors], this takes no time.
+    /// Whether abandoned calls hold all processors, or a full heap has left a class unusable. Unlike [#processors],
+    /// this takes no time.
     ///
     /// @return true while the node is not ready for that reason
     public boolean isStuck() {

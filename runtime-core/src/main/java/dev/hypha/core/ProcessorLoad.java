@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 ///
 /// @param processors how many the node has for calls
 /// @param waitingWork the estimated processor time of the calls that wait for one
-/// @param stuck whether abandoned calls hold all of them
+/// @param stuck whether abandoned calls hold all of them, or a full heap has left a class unusable
 /// @param functions the functions that have such calls, by name
 public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck, Map<String, Calls> functions) {
     /// Copies the map.

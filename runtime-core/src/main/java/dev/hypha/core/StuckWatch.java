@@ -1,13 +1,16 @@
 package dev.hypha.core;
 
+import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.spi.internal.NodeLog;
+import dev.hypha.spi.internal.UnusableClasses;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
-/// Finds that abandoned calls hold all processors of a node, and reports that to its log and to its callers. Runs on
-/// the thread of the timers.
+/// Finds that abandoned calls hold all processors of a node, or that it needs one of the [UnusableClasses], and
+/// reports that to its log and to its callers. Runs on the thread of the timers.
 final class StuckWatch {
     private static final Logger LOG = NodeLog.of(StuckWatch.class);
 
@@ -19,14 +22,25 @@ final class StuckWatch {
     private volatile List<Execution> abandoned = List.of();
     private volatile boolean stuck;
     private int ticksAgainst;
+    private volatile Optional<String> unusableClass = Optional.empty();
+    private boolean hasReportedClass;
 
     StuckWatch(NodeParts node, int processors) {
         this.node = node;
         this.processors = processors;
     }
 
+    /// Examines the exception of a call, on any thread.
+    void callThrew(Throwable thrown) {
+        Optional<String> found = UnusableClasses.in(thrown);
+        if (found.isPresent()) {
+            unusableClass = found;
+        }
+    }
+
     /// @param computing the abandoned calls that compute now
     void look(List<Execution> computing) {
+        reportUnusableClass();
         int held = 0;
         for (Execution each : computing) {
             held += Math.max(1, each.declaredProcessors());
@@ -43,6 +57,22 @@ final class StuckWatch {
             node.executions().tellStuck();
             log();
         }
+    }
+
+    private void reportUnusableClass() {
+        Optional<String> name = unusableClass.isPresent() ? unusableClass : ErrorGuard.unusableClass();
+        if (hasReportedClass || name.isEmpty()) {
+            return;
+        }
+        unusableClass = name;
+        node.peers().changed();
+        node.executions().tellStuck();
+        LOG.error(
+                "HYP-RUN-021 node {} needs a restart: memory ran out while the class {} was initialized, and the JVM"
+                        + " does not try that again. The node is not ready, and callers avoid it",
+                node.id(),
+                name.get());
+        hasReportedClass = true; // last, as the steps before are repeated if the heap is still full
     }
 
     private void log() {
@@ -65,6 +95,6 @@ final class StuckWatch {
     }
 
     boolean isStuck() {
-        return stuck;
+        return stuck || unusableClass.isPresent();
     }
 }

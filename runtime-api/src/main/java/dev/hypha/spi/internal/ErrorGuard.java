@@ -1,5 +1,6 @@
 package dev.hypha.spi.internal;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -18,6 +19,7 @@ public final class ErrorGuard {
     static final long FATAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static volatile BiConsumer<String, Throwable> fatal = (_, _) -> {};
+    private static volatile Optional<String> unusableClass = Optional.empty();
 
     private final String work;
     private boolean failedBefore;
@@ -91,6 +93,7 @@ public final class ErrorGuard {
             if (isRuntimeClosed(thrown)) {
                 return;
             }
+            checkUsable(work, thrown);
             if (isFatal(thrown, now)) {
                 fatal.accept(work, thrown);
             }
@@ -102,6 +105,24 @@ public final class ErrorGuard {
         } catch (Throwable unloggable) {
             loggedNanos = now - LOG_PAUSE_NANOS; // the next failure tries again
         }
+    }
+
+    /// Gives up at once if a node's own work needs one of the [UnusableClasses]. Such work fails for good, though
+    /// perhaps too rarely to form a series.
+    ///
+    /// @param work its name in messages
+    /// @param thrown what it has thrown
+    public static void checkUsable(String work, Throwable thrown) {
+        Optional<String> found = UnusableClasses.in(thrown);
+        if (found.isPresent()) {
+            unusableClass = found;
+            fatal.accept(work, thrown);
+        }
+    }
+
+    /// The class that [#checkUsable] has found in this JVM, if any.
+    public static Optional<String> unusableClass() {
+        return unusableClass;
     }
 
     /// Whether a runtime has refused a call because its node drains or is closed. That is no failure of background

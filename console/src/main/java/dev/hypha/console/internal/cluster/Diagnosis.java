@@ -120,6 +120,14 @@ final class Diagnosis {
                 .map(Map.Entry::getKey)
                 .toList();
         if (functions.isEmpty()) {
+            if (load.stuck()) {
+                node(
+                        "node-stuck",
+                        Severity.FAILING,
+                        worker,
+                        "needs a restart",
+                        "A full heap has left a class unusable, so callers avoid the node. Its log names the class (HYP-RUN-021).");
+            }
             return;
         }
         String names = some(functions, FunctionDiagnosis::withoutPackages);

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// How calls use the processors of a worker: the sums of a [ProcessorLoad].
 ///
 /// @param waitingWorkSeconds the estimated processor time of all calls there that wait for a processor
-/// @param stuck whether abandoned calls hold all processors
+/// @param stuck whether abandoned calls hold all processors, or a full heap has left a class unusable
 record ProcessorUsage(
         int count,
         int computing,

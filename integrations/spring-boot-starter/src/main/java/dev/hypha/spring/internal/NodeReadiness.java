@@ -51,6 +51,9 @@ public final class NodeReadiness implements RuntimeListener {
         String problem;
         if (node.state() != NodeInfo.State.ACTIVE) {
             return Optional.of("node " + node.node() + (node.state() == NodeInfo.State.LEFT ? " has left" : " drains"));
+        } else if (node.stuck() && node.abandoned().isEmpty()) {
+            return Optional.of(
+                    "node " + node.node() + " needs a restart: a full heap has left a class unusable (HYP-RUN-021)");
         } else if (node.stuck()) {
             return Optional.of("node " + node.node() + " is stuck: abandoned calls of "
                     + String.join(", ", node.abandoned().keySet()) + " hold all its processors (HYP-RUN-014)");
