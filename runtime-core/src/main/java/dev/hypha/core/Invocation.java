@@ -98,6 +98,7 @@ final class Invocation {
     }
 
     static Failure failureOf(Execution call, Throwable thrown) {
+        call.node.executions().processors().stuckWatch().callThrew(thrown);
         if (call.isStopping()) {
             return Stops.failure(call, false);
         }

@@ -408,7 +408,11 @@ final class Processors {
         return stuck.abandoned();
     }
 
-    /// Whether abandoned calls hold all processors.
+    StuckWatch stuckWatch() {
+        return stuck;
+    }
+
+    /// Whether abandoned calls hold all processors, or a class is unusable.
     boolean isStuck() {
         return stuck.isStuck();
     }

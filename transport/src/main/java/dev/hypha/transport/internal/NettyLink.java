@@ -2,6 +2,7 @@ package dev.hypha.transport.internal;
 
 import dev.hypha.security.PeerEvidence;
 import dev.hypha.spi.internal.BugRecord;
+import dev.hypha.spi.internal.ErrorGuard;
 import hypha.shaded.io.netty.buffer.ByteBuf;
 import hypha.shaded.io.netty.buffer.ByteBufAllocator;
 import hypha.shaded.io.netty.buffer.Unpooled;
@@ -120,6 +121,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable thrown) {
         cause = thrown;
+        ErrorGuard.checkUsable("a connection", thrown);
         if (tls != null) {
             connection.tlsFailed(thrown);
         }
