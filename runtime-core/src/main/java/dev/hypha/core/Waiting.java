@@ -59,7 +59,7 @@ final class Waiting {
 
     private static String processor(Execution execution) {
         Processors processors = execution.node.executions().processors();
-        Optional<ConcurrencyLimit.Reached> limit = execution.profile().limit().reached();
+        Optional<ConcurrencyLimit.Reached> limit = FunctionLimit.holding(execution);
         if (limit.isPresent()) {
             return "it waits for other calls of its function, of which the node runs "
                     + limit.get().calls() + " at once: " + limit.get().reason();
