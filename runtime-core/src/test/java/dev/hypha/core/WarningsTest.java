@@ -8,8 +8,10 @@ import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.TaskId;
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.support.Quiet;
 import dev.hypha.testkit.Probe;
+import dev.hypha.testkit.internal.Await;
 import dev.hypha.transport.Endpoint;
 import dev.hypha.transport.Features;
 import java.time.Duration;
@@ -84,6 +86,10 @@ class WarningsTest {
         Probe probe = Probe.create();
         TaskId id = caller.detach(WarningsTestCalls.failsLater(probe.name()).on(Placement.onNode(callee.id())));
         probe.await("started", 1);
+        // Before the callee has confirmed the call, its caller logs it as lost.
+        Await.until(() -> caller.peers()
+                .spawned()
+                .anyMatch(each -> CallerState.phase(each.state()) == CallerState.Phase.STARTED));
         caller.leave(Duration.ZERO);
         probe.open();
         assertTrue(line(probe.name()).startsWith("WARNING HYP-CALL-018 node callee"));
