@@ -1,10 +1,10 @@
 package dev.hypha.simulation.engine;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,6 +19,7 @@ public final class Stalls {
     /// Without any switch, a thread that spins would hang the simulation instead of failing its seed.
     private static final int ONE_CALM_SWITCH_IN = 512;
 
+    private static final int ONE_STALL_OF_SLOW_THREAD_IN = 40;
     private static final int STALLS_PER_POINT = 3;
     private static final int STALLS_PER_BUDGET_MIN = 7;
 
@@ -26,12 +27,13 @@ public final class Stalls {
     private final SplittableRandom random;
     private final int oneSlowClassIn;
     private final int oneSwitchIn;
-    private final Map<String, Boolean> slowClasses = new IdentityHashMap<>();
-    private final Map<String, Point> points = new IdentityHashMap<>(1_024);
+    private final IdentityHashMap<String, Boolean> slowClasses = new IdentityHashMap<>();
+    private final IdentityHashMap<String, Point> points = new IdentityHashMap<>(1_024);
     private final List<Thread> awaitingChance = new ArrayList<>();
     private long leftNanos = BUDGET_NANOS;
     private int oneSlowPointIn = 250;
     private boolean enabled;
+    private @Nullable Thread slowThread;
 
     private static final class Point {
         int stallsLeft;
@@ -52,6 +54,7 @@ public final class Stalls {
         }
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // the scheduler that it yields to is the simulation's
     private void reach(String type, String place) {
         scheduler.trace().mix(place.hashCode());
         Point point = points.get(place);
@@ -64,6 +67,10 @@ public final class Stalls {
 
         if (enabled && point.stallsLeft > 0 && random.nextBoolean()) {
             point.stallsLeft--;
+            stall();
+        } else if (enabled
+                && Thread.currentThread().equals(slowThread)
+                && random.nextInt(ONE_STALL_OF_SLOW_THREAD_IN) == 0) {
             stall();
         } else if (random.nextInt(enabled ? oneSwitchIn : ONE_CALM_SWITCH_IN) == 0) {
             Thread.yield();
@@ -91,7 +98,9 @@ public final class Stalls {
     }
 
     /// Makes more of the points slow that the seed has not met yet: after a fault, these are the ones that handle it.
-    public void favourNewPoints() {
+    /// The calling thread, which injects the fault, may from now on stall anywhere.
+    public void expectFault() {
+        slowThread = random.nextBoolean() ? Thread.currentThread() : null;
         oneSlowPointIn = 8 << random.nextInt(4);
     }
 

@@ -62,7 +62,8 @@ final class Redirects {
 
     void addAll(Class<?> standIns) {
         for (Method each : standIns.getDeclaredMethods()) {
-            if (each.getAnnotation(Replaces.class) instanceof Replaces replaces) {
+            Replaces replaces = each.getAnnotation(Replaces.class);
+            if (replaces != null) {
                 add(replaces.value(), each);
             }
         }

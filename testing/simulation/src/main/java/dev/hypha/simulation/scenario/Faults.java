@@ -64,7 +64,7 @@ final class Faults {
                     default -> cluster.workersUp();
                 });
         scheduler.trace().add(() -> "FAULT " + fault + " " + victim.name);
-        scheduler.stalls().favourNewPoints();
+        scheduler.stalls().expectFault();
         switch (fault) {
             case RESET ->
                 breakLinks(victim, link -> {
@@ -121,7 +121,7 @@ final class Faults {
 
     /// Gives a wrong verdict on a node whose connections are in use. Real membership needs silence for that.
     private void declareDead(NodeId node) throws InterruptedException {
-        journal.troubles.add(Trouble.BROKEN_CONNECTION);
+        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
         if (cluster.shape.realMembership()) {
             Duration silence = Duration.ofMillis(random.nextInt(1_200, 2_800));
             journal.longHold = true;

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /// Remembers who has taken each pooled buffer.
 public final class Buffers {
-    private final Map<ByteBuf, Taken> taken = new IdentityHashMap<>();
+    private final IdentityHashMap<ByteBuf, Taken> taken = new IdentityHashMap<>();
 
     /// A use of a buffer.
     ///

@@ -14,10 +14,10 @@ import java.util.Set;
 /// Random numbers, and the orders of collections that would differ from process to process.
 public final class Chance {
     /// The hashes that static initializers have asked for, as their tables outlive a seed.
-    private static final Map<Object, Integer> LASTING = new IdentityHashMap<>();
+    private static final IdentityHashMap<Object, Integer> LASTING = new IdentityHashMap<>();
 
-    private final Map<Object, Integer> hashes = new IdentityHashMap<>();
-    private final Map<Class<?>, Integer> counts = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> hashes = new IdentityHashMap<>();
+    private final IdentityHashMap<Class<?>, Integer> counts = new IdentityHashMap<>();
 
     private Chance() {}
 

@@ -4,7 +4,6 @@ import dev.hypha.simulation.engine.Scheduler;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
@@ -12,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /// `synchronized`, `wait` and `notifyAll`. The JVM's own monitors wake threads from a real thread, at any time.
 public final class Monitors {
-    private final Map<Object, Monitor> all = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Monitor> all = new IdentityHashMap<>();
 
     private record Monitor(ReentrantLock lock, List<Thread> waiting) {}
 

@@ -5,7 +5,6 @@ import dev.hypha.simulation.engine.Trace;
 import dev.hypha.testkit.internal.mix.Invariant;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// So the product's own classes of threads, and all that asks for them, work unchanged.
 public final class Threads {
-    private final Map<Thread, Thread> standIns = new IdentityHashMap<>();
-    private final Map<Thread, Long> ids = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Thread> standIns = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Long> ids = new IdentityHashMap<>();
 
     private final Set<Thread> neverWaiting = new HashSet<>();
 
@@ -101,7 +100,7 @@ public final class Threads {
 
     @Replaces(Thread.class)
     public static long threadId(Thread thread) {
-        Map<Thread, Long> ids = ofSeed().ids;
+        IdentityHashMap<Thread, Long> ids = ofSeed().ids;
         return ids.computeIfAbsent(thread, _ -> (1L << 40) + ids.size()); // no real thread has such an id
     }
 

@@ -36,6 +36,7 @@ public final class SimulatedLink implements Link {
     private boolean toldClosed;
     private boolean silent;
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and nobody else has the array
     private record Segment(long dueNanos, byte[] bytes) {}
 
     SimulatedLink(SimulatedTransport owner, Setup setup, int number) {

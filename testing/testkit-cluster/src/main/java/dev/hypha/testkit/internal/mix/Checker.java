@@ -150,15 +150,20 @@ public final class Checker {
             return;
         }
         for (CallEvent spawn : call.all(Kind.SPAWNED)) {
-            boolean logged = around.warnings().stream()
-                    .anyMatch(line -> line.contains("HYP-CALL-018") && line.contains(spawn.task() + " "));
-            require(logged || !survived(spawn), call, Invariant.DETACHED, "neither ran nor was logged");
+            List<String> logged = around.warnings().stream()
+                    .filter(line -> line.contains("HYP-CALL-018") && line.contains(spawn.task() + " "))
+                    .toList();
+            require(!logged.isEmpty() || !survived(spawn), call, Invariant.DETACHED, "neither ran nor was logged");
             boolean hasCause = call.plan().has(Feature.DEADLINES)
                     || around.any(BROKEN_CONNECTION, CUT_OFF, NO_WORKER, FULL_NODE, TAINT, FENCE);
-            boolean isDuplicate = around.warnings().stream()
-                    .anyMatch(line -> line.contains(spawn.task() + " ") && line.contains("HYP-CALL-009"));
-            require(!isDuplicate, call, Invariant.DETACHED, "refused as a duplicate, though it never ran");
             require(hasCause, call, Invariant.DETACHED, "dropped without a cause");
+            boolean leftToCaller =
+                    !logged.isEmpty() && logged.stream().allMatch(line -> line.contains("may have placed it again"));
+            require(
+                    !leftToCaller || around.any(CHANGED_WORKERS, CUT_OFF),
+                    call,
+                    Invariant.DETACHED,
+                    "dropped, though its connection returned");
         }
     }
 
