@@ -76,7 +76,8 @@ final class Destinations {
         if (operated != null) {
             return operated;
         }
-        if (current.eligible(call).size() == 0 && (mayComeLater(current, call) || mayReturn(spawned))) {
+        if (current.eligible(call).size() == 0
+                && (mayComeLater(current, call) || mayReturn(spawned) || isOutdated(current))) {
             return new Choice.Later(current.number());
         }
         PlacementReasons reasons = new PlacementReasons(current, call);
@@ -220,6 +221,12 @@ final class Destinations {
             excluded.addAll(spawned.known().tried);
         }
         @Nullable Destination other = chooser.choose(current, call, spawned.sequence(), excluded, null);
+        while (other != null
+                && !other.isFull(resources)
+                && node.balancing().isBusy(other.info().id())
+                && excluded.add(other.info().id())) { // the next one may have a free processor too
+            other = chooser.choose(current, call, spawned.sequence(), excluded, null);
+        }
         return other != null
                         && !other.isFull(resources)
                         && !node.balancing().isBusy(other.info().id())
@@ -304,6 +311,11 @@ final class Destinations {
                 node.options().placementTimeout());
         view = fresh;
         return fresh;
+    }
+
+    /// A node that drains in an old view may be back, and is then no longer among the drained ones.
+    private synchronized boolean isOutdated(NodesView<Destination> seen) {
+        return view.number() != seen.number();
     }
 
     /// Updates the view after a change of the nodes, and lets the calls that wait for a node try again.
