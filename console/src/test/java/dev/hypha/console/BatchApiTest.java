@@ -92,7 +92,7 @@ class BatchApiTest {
     @Test
     void callsThatWaitForTheirLimitDoNotLackAProcessor() throws Exception {
         for (int i = 0; i < 1_000; i++) {
-            var unused = worker.spawn(BatchApiTestCalls.useConnection());
+            var _ = worker.spawn(BatchApiTestCalls.useConnection());
         }
 
         api.await(

@@ -134,7 +134,7 @@ class UnusableClassTest {
             }
             assertFails(client, UnusableClassTestCalls.useLarge(), "OutOfMemoryError");
 
-            var unused = client.spawn(UnusableClassTestCalls.useLargeAsOwnWork());
+            var _ = client.spawn(UnusableClassTestCalls.useLargeAsOwnWork());
 
             assertEquals(4, worker.awaitExit());
         }

@@ -33,8 +33,12 @@ class ConcurrencyLimitTest {
         return function.profile.limit().reached().orElseThrow().reason();
     }
 
-    @Test
-    void callsThatDownloadAndThenComputeFitTheHeap() {
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void callsThatDownloadAndThenComputeFitTheHeap(boolean withDistantDeadline) {
+if (withDistantDeadline) {
+worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
+}
         worker.spawn(function, 100, new Waits(100), new Allocates(36), new Computes(200));
         worker.finish();
 
@@ -155,11 +159,6 @@ class ConcurrencyLimitTest {
         atMost(within, function.lastEnd);
     }
 
-    @Test
-    void aDistantDeadlineDoesNotLiftTheLimit() {
-        worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
-        callsThatDownloadAndThenComputeFitTheHeap();
-    }
 
     @Test
     void aFullHeapHalvesAlsoTheCallsThatPassTheLimitUntilItIsForgotten() {
