@@ -38,7 +38,7 @@ final class NeedsReader {
         return needs;
     }
 
-    private static boolean isDeclaration(AnnotationMirror annotation) {
+    static boolean isDeclaration(AnnotationMirror annotation) {
         return annotation.getAnnotationType().asElement() instanceof TypeElement type
                 && type.getQualifiedName().contentEquals(DistributedFunction.class.getName());
     }
