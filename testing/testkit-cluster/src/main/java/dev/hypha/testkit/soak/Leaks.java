@@ -49,11 +49,11 @@ interface Leaks {
         List<Violation> found = new ArrayList<>(of(client, List.of()));
         try {
             for (String worker : workers) {
-                var _ = ask(client, worker, SoakFunctionsCalls.readSoon());
+                var _ = ask(client, worker, HeldReadingsCalls.readSoon());
             }
-            Thread.sleep(SoakFunctions.DELAY.multipliedBy(3));
+            Thread.sleep(HeldReadings.DELAY.multipliedBy(3));
             for (String worker : workers) {
-                found.addAll(Checker.checkHeld(worker, ask(client, worker, SoakFunctionsCalls.lastReading())));
+                found.addAll(Checker.checkHeld(worker, ask(client, worker, HeldReadingsCalls.lastReading())));
             }
         } catch (CallFailedException e) {
             found.add(new Violation(Invariant.NOTHING_HELD, "a worker does not answer", e.toString()));
