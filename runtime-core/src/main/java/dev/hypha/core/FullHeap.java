@@ -73,8 +73,9 @@ final class FullHeap {
                             <= (calls.size() > 1 ? RUNS_AGAIN_MAX : 1); // other functions are to blame only once
                 }));
         Map<String, Integer> limits = new TreeMap<>();
-        functions.forEach((function, calls) ->
-                limits.put(calls.getFirst().function().name(), queue.heapWasFull(function, calls.size(), now)));
+        functions.forEach((function, calls) -> limits.put(
+                calls.getFirst().function().name(),
+                queue.heapWasFull(function, calls.size(), function.equals(failed.profile()), now)));
         if (now - silentUntilNanos >= 0) {
             silentUntilNanos = now + WARNING_PAUSE_NANOS;
             LOG.warn(

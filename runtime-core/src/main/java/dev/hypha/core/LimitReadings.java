@@ -36,8 +36,7 @@ final class LimitReadings implements Readings {
 
     @Override
     public HeapBytes heap() {
-        return new HeapBytes(
-                Heap.survivingBytes(), usedHeap(), Runtime.getRuntime().maxMemory());
+        return Heap.read();
     }
 
     @Override

@@ -4,7 +4,7 @@
 ///
 /// Start at [Node]; [NodeParts] contains the objects that its parts share. A call that this node spawns is a
 /// [SpawnedCall]: the [Dispatcher] places it on one of the [Destinations], and a [FailedAttempt] decides by
-/// [RetryDecision] what follows. A call that this node runs is an [Execution]: it enters by the [Admission], runs in an
+/// `RetryDecision` what follows. A call that this node runs is an [Execution]: it enters by the [Admission], runs in an
 /// [Invocation], and leaves by the [Endings]. Their states are in `internal.caller` and `internal.callee`.
 ///
 /// A call that stays on this node has both

@@ -43,6 +43,7 @@ class EncodedFieldsTest {
         SOLD_OUT;
 
         /// Does not travel, and so needs no catalogue.
+        @SuppressWarnings("ImmutableEnumChecker") // the test needs a field of any class
         final Unlisted hint = new Unlisted("");
     }
 

@@ -111,14 +111,14 @@ final class Outbox {
             return false;
         }
         stalled = false;
-OutgoingFrame frame = data.peek();
-if (frame == null) {
-return false;
-}
-if (!control.isEmpty()) {
-return true; // it may have been added before this frame, which must not pass it
-}
-data.remove();
+        OutgoingFrame frame = data.peek();
+        if (frame == null) {
+            return false;
+        }
+        if (!control.isEmpty()) {
+            return true; // it may have been added before this frame, which must not pass it
+        }
+        data.remove();
         backlog.removed(frame);
         if (frame instanceof LastFrame closing) {
             last = closing;

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.bridge;
 
+import dev.hypha.core.internal.scheduling.Readings;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -29,7 +30,7 @@ public final class Heap {
     }
 
     /// The bytes of old objects, and of the young ones that have survived the last collection.
-    public static long survivingBytes() {
+    private static long survivingBytes() {
         return oldBytes()
                 + YOUNG.stream()
                         .map(MemoryPoolMXBean::getCollectionUsage)
@@ -41,5 +42,11 @@ public final class Heap {
     /// Whether old objects take more than half of the heap.
     public static boolean isShort() {
         return oldBytes() > Runtime.getRuntime().maxMemory() / 2;
+    }
+
+    public static Readings.HeapBytes read() {
+        Runtime runtime = Runtime.getRuntime();
+        return new Readings.HeapBytes(
+                survivingBytes(), runtime.totalMemory() - runtime.freeMemory(), runtime.maxMemory());
     }
 }

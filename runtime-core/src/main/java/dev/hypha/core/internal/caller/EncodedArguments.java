@@ -14,7 +14,7 @@ public final class EncodedArguments {
     private final OutgoingBody body;
     private final @Nullable ValueCodec agreed;
 
-    /// @param agreed the codec of the [Agreements] that has written the body, if one has
+    /// @param agreed the codec of the agreement that has written the body, if one has
     public EncodedArguments(OutgoingBody body, @Nullable ValueCodec agreed) {
         this.body = body;
         this.agreed = agreed;

@@ -2,7 +2,7 @@ package dev.hypha.core.internal.caller;
 
 import dev.hypha.core.internal.bridge.Heap;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// How many calls a scope may hold. An adaptive window keeps about as many calls waiting as have started, so that
@@ -16,13 +16,13 @@ public final class ScopeWindow {
     private static final int SIZE_MAX = 65_536;
 
     /// Null for a fixed window.
-    private final @Nullable BooleanSupplier memoryIsShort;
+    private final @Nullable IntPredicate memoryIsShort;
 
     private int size;
     private int peak = SIZE_MIN;
     private long endedBefore;
 
-    private ScopeWindow(int size, @Nullable BooleanSupplier memoryIsShort) {
+    private ScopeWindow(int size, @Nullable IntPredicate memoryIsShort) {
         this.size = size;
         this.memoryIsShort = memoryIsShort;
     }
@@ -36,12 +36,10 @@ public final class ScopeWindow {
 
     /// A window that stops growing when a third of the heap that is free now is taken.
     public static ScopeWindow adaptive() {
-        long used = Heap.oldBytes();
-        long mark = used + (Runtime.getRuntime().maxMemory() - used) / 3;
-        return adaptive(() -> Heap.oldBytes() > mark);
+        return adaptive(new HeapMark(Heap::read)::isPassed);
     }
 
-    static ScopeWindow adaptive(BooleanSupplier memoryIsShort) {
+    static ScopeWindow adaptive(IntPredicate memoryIsShort) {
         return new ScopeWindow(SPARE, memoryIsShort);
     }
 
@@ -60,7 +58,7 @@ public final class ScopeWindow {
             return true;
         }
         if (memoryIsShort != null && held >= peak) {
-            if (memoryIsShort.getAsBoolean()) {
+            if (memoryIsShort.test(held)) {
                 return true;
             }
             peak = held + 1;

@@ -19,6 +19,7 @@ final class CallTimes {
 
     private static final int CALLS_MIN = 8;
     private static final int SLOW_FACTOR = 3;
+    private static final double FLAT_FACTOR = 1.5;
 
     /// Shorter waits harm nobody, and the node's own load causes them too.
     private static final long SLOW_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -37,6 +38,9 @@ final class CallTimes {
     private double usual = Double.POSITIVE_INFINITY;
     private double last;
     private long longest;
+    private long recent;
+    private boolean hasQueued;
+    private boolean isFlat;
 
     // The time and the number of calls with which the trial of a lower limit has begun; 0 without one.
     private double trialNanos;
@@ -49,9 +53,11 @@ final class CallTimes {
         squares += (double) nanos * nanos;
         beside += running;
         longest = Math.max(longest, nanos);
+        recent += recent == 0 ? nanos : (nanos - recent) / 2;
     }
 
     Verdict judge() {
+        isFlat = false;
         if (calls < CALLS_MIN) {
             return trialCalls == 0 ? Verdict.USUAL : Verdict.OPEN;
         }
@@ -61,6 +67,7 @@ final class CallTimes {
         calls = 0;
         sum = squares = beside = 0;
         usual = Math.min(usual, last + doubt);
+        isFlat = !hasQueued && last + 2 * doubt < FLAT_FACTOR * usual;
         if (last - doubt < Math.max(SLOW_FACTOR * usual, (double) SLOW_MIN_NANOS)) {
             trialCalls = 0;
             return Verdict.USUAL;
@@ -74,18 +81,34 @@ final class CallTimes {
             trialCalls = running;
             trialNanos = last;
         }
+        hasQueued = true;
         return Verdict.SLOW;
     }
 
     /// Takes the present time for the usual one.
     void acceptSlow() {
         usual = last;
+        hasQueued = false;
         trialCalls = 0;
     }
 
     /// The limit that the present trial needs.
     int trialLimit() {
         return (int) (TRIAL_CALLS * trialCalls);
+    }
+
+    /// Whether the last verdict has found that more calls take no longer.
+    boolean isFlat() {
+        return isFlat;
+    }
+
+    boolean hasQueued() {
+        return hasQueued;
+    }
+
+    /// The time of the last few calls.
+    long recent() {
+        return recent;
     }
 
     /// 0 before a call has ended.

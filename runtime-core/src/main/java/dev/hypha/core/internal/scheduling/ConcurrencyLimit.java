@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// | it is not needed, or the function's calls or their programs use all processors | stays |
 /// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
 /// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
+/// | all only wait, and more of them have taken no longer | doubles; grows fourfold if they take under 100 ms |
 /// | otherwise | grows by a quarter |
 ///
 /// A full heap halves it. It also grows, ever more rarely, while no call ends, because they may wait for each other.
@@ -47,6 +48,9 @@ public final class ConcurrencyLimit {
 
     private static final int STEADY_WAITING_MAX = 4;
 
+    private static final long SINGLE_NANOS = MILLISECONDS.toNanos(10);
+    private static final int EXTRA_MAX = 8;
+
     /// A call with less time than this never waits for the limit.
     private static final long URGENT_NANOS = SECONDS.toNanos(2);
 
@@ -55,7 +59,7 @@ public final class ConcurrencyLimit {
     private static final int PATIENCE_DOUBLINGS_MAX = 6;
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(10);
 
-    private final HeapShare heap = new HeapShare();
+    private HeapShare heap = new HeapShare();
     private CallTimes times = new CallTimes();
 
     private volatile boolean applies;
@@ -63,14 +67,16 @@ public final class ConcurrencyLimit {
     private int processors;
     private int calls;
     private int callsBeforeTrial;
-    private int urgentCalls = Integer.MAX_VALUE;
+
     private Reason reason = Reason.GROWS;
-    private boolean takesHeap;
+
     private boolean hasPrograms;
     private boolean hadFullHeap;
+    private boolean gotError;
 
     private int running;
     private int begun;
+    private int extra;
     private int quickRow;
     private boolean hasEnds;
     private int stalls;
@@ -87,6 +93,7 @@ public final class ConcurrencyLimit {
     private long renewed;
     private long piledUp;
     private long stepped;
+    private long arrived;
     private long progressed;
 
     ConcurrencyLimit(boolean applies) {
@@ -108,15 +115,21 @@ public final class ConcurrencyLimit {
 
     /// The place of one call within the limit.
     public final class Turn {
-        private final int beside = ++running;
+        private final boolean isExtra;
+        private final int beside;
         private boolean hasBegun;
         private boolean isOver;
         private long began;
 
+        private Turn(boolean isExtra) {
+            this.isExtra = isExtra;
+            this.beside = isExtra ? ++extra : ++running;
+        }
+
         /// Records that the function begins.
         public void begin(long now) {
             synchronized (ConcurrencyLimit.this) {
-                if (!isOver && !hasBegun) {
+                if (!isOver && !hasBegun && !isExtra) {
                     hasBegun = true;
                     began = now;
                     peak = Math.max(peak, ++begun);
@@ -129,7 +142,8 @@ public final class ConcurrencyLimit {
             synchronized (ConcurrencyLimit.this) {
                 if (!isOver) {
                     isOver = true;
-                    running--;
+                    running -= isExtra ? 0 : 1;
+                    extra -= isExtra ? 1 : 0;
                     if (hasBegun) {
                         ended(now - began, beside, now);
                     }
@@ -151,14 +165,29 @@ public final class ConcurrencyLimit {
     }
 
     /// Gives a new call a turn without the queue's lock, if there is room.
-    synchronized @Nullable Turn tryTurn(long now) {
-        return isWatched && running < calls ? turn(true, now) : null;
+    /// A few single calls also pass a batch that
+    /// queues elsewhere, because they may be for another host or tenant.
+    synchronized @Nullable Turn tryTurn(boolean othersWait, long now) {
+        if (isWatched && !othersWait && running < calls) {
+            return turn(true, now);
+        }
+        boolean isSingle = now - arrived >= SINGLE_NANOS;
+        arrived = now;
+        boolean passes = isWatched
+                && isSingle
+                && extra < EXTRA_MAX
+                && times.hasQueued()
+                && !hadFullHeap
+                && !hasPrograms
+                && heap.fitting() > running + EXTRA_MAX;
+        return passes ? new Turn(true) : null;
     }
 
     /// @param isNew whether the call has not waited
     synchronized Turn turn(boolean isNew, long now) {
-        Turn turn = new Turn();
+        Turn turn = new Turn(false);
         hadArrivals |= isNew;
+        arrived = isNew ? now : arrived;
         if (running > calls && isSteady(now)) {
             calls++;
             stepped = now;
@@ -172,7 +201,7 @@ public final class ConcurrencyLimit {
         }
         return !hadFullHeap
                 && (ticket.passesLimit
-                        || (running < urgentCalls && isUrgent(ticket, now))
+                        || (running < heap.barelyFitting() && isUrgent(ticket, now))
                         || (ticket.function.waiting <= STEADY_WAITING_MAX
                                 && !ticket.function.computes()
                                 && isSteady(now)));
@@ -186,7 +215,8 @@ public final class ConcurrencyLimit {
     /// Whether a longer wait could make the call miss its deadline.
     private boolean isUrgent(Ticket<?> ticket, long now) {
         long time = ticket.time;
-        long spare = times.longest() == 0 ? time / 20 : Math.min(time / 3, time - 3 * times.longest());
+        boolean hasReason = times.hasQueued() || hasPrograms || heap.isTheirs();
+        long spare = !hasReason || times.longest() == 0 ? time / 20 : Math.min(time / 3, time - 3 * times.longest());
         return time != 0 && (time <= URGENT_NANOS || now - ticket.arrived >= spare);
     }
 
@@ -212,7 +242,7 @@ public final class ConcurrencyLimit {
             forget(now);
         }
         renew(usedHeap, now);
-        adjusted = raised = stepped = progressed = now;
+        adjusted = raised = arrived = stepped = progressed = now;
         isWatched = true;
     }
 
@@ -220,14 +250,14 @@ public final class ConcurrencyLimit {
         calls = Math.max(processors, 2 * running);
         times = new CallTimes();
         reason = Reason.GROWS;
-        urgentCalls = Integer.MAX_VALUE;
-        takesHeap = hadFullHeap = false;
+        heap = new HeapShare();
+        gotError = hadFullHeap = false;
         reached = now;
     }
 
     /// The garbage of an earlier batch of large calls must not count as the application's.
     private void renew(long usedHeap, long now) {
-        if (!takesHeap) {
+        if (!heap.isTheirs() && reason != Reason.HEAP) {
             heap.begin(usedHeap);
         }
         hasEnds = false;
@@ -264,28 +294,33 @@ public final class ConcurrencyLimit {
             reached = renewed = now;
         } else if (now - reached >= FORGOTTEN_NANOS) {
             forget(now);
-        } else if (now - renewed >= PATIENCE_NANOS) {
+            renew(bytes.used(), now);
+        } else if (now - renewed >= PATIENCE_NANOS || now - Math.max(arrived, reached) >= CAUTION_NANOS) {
             renew(bytes.used(), now);
         }
-        if (othersCompute && !function.computes() && !takesHeap) {
+        if (othersCompute && !function.computes() && !heap.isTheirs()) {
             heap.begin(bytes.used());
         }
         heap.read(bytes, peak);
-        urgentCalls = heap.barelyFitting();
+        calls = Math.max(1, calls - heap.judge(peak, now));
 
         if (!shrinks(isReached, now) && isNeeded() && (hasEnds || 2 * begun > running)) {
             reason = grow(function, readings, now);
         } else if (!isReached && function.waiting > 0) {
-            calls = Math.min(calls, Math.max(processors, heap.fitting())); // the heap may show a growth late
+            calls = Math.min(
+                    calls,
+                    Math.max(Math.max(processors, heap.peak()), heap.fitting())); // the heap may show a growth late
         }
+
         if (2 * begun <= running) {
             piledUp = now; // their arguments are still being decoded
         }
         if (!isReached) {
             progressed = now;
-        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.longest()) {
+        } else if (now - progressed >= (PATIENCE_NANOS << stalls) + 2 * times.recent()) {
             stalls = Math.min(stalls + 1, PATIENCE_DOUBLINGS_MAX);
-            raise(calls + Math.max(1, calls / 8), now);
+            boolean isOfHeap = reason == Reason.HEAP || reason == Reason.FULL_HEAP;
+            raise(running + (isOfHeap ? heap.beginTrial(running, false) : Math.max(1, calls / 8)), now);
         }
     }
 
@@ -322,16 +357,15 @@ public final class ConcurrencyLimit {
 
     private Reason grow(FunctionProfile function, Readings readings, long now) {
         int fitting = heap.fitting();
-        if (hadFullHeap && (fitting <= calls || now - raised < FULL_HEAP_PAUSE_NANOS + times.longest())) {
+        if (gotError && now - raised < FULL_HEAP_PAUSE_NANOS + Math.min(times.recent(), PATIENCE_NANOS)) {
             return Reason.FULL_HEAP;
-        }
-        if (fitting <= calls) {
-            takesHeap = true;
-            calls += function.computes() ? 0 : heap.trial(now);
-            return Reason.HEAP;
         }
         if (!hadProcessor) {
             return Reason.PROCESSORS;
+        }
+        if (fitting <= calls) {
+            calls += gotError || peak != calls ? 0 : heap.tryMore(calls, now);
+            return hadFullHeap ? Reason.FULL_HEAP : Reason.HEAP;
         }
         Readings.Programs programs = readings.programsOf(function);
         hasPrograms = programs != Readings.Programs.NONE;
@@ -341,10 +375,19 @@ public final class ConcurrencyLimit {
         if (programs == Readings.Programs.USE_ALL_MEMORY) {
             return Reason.PROGRAM_MEMORY;
         }
-        boolean leaps = !hasEnds && !computed && !hadFullHeap && !hasPrograms && now - piledUp >= CAUTION_NANOS;
-        long leap = leaps ? Math.min(4L * calls, heap.surelyFitting()) : 0;
+        long leap = Math.min((long) factor(now) * calls, heap.surelyFitting());
         raise((int) Math.min(fitting, Math.max(leap, calls + 1L + calls / 4)), now);
         return hadFullHeap ? Reason.FULL_HEAP : Reason.GROWS;
+    }
+
+    private int factor(long now) {
+        if (computed || hadFullHeap || hasPrograms) {
+            return 1;
+        }
+        if (!hasEnds) {
+            return now - piledUp >= CAUTION_NANOS ? 4 : 1;
+        }
+        return !times.isFlat() ? 1 : times.recent() <= PERIOD_NANOS ? 4 : 2;
     }
 
     private void raise(int to, long now) {
@@ -353,7 +396,10 @@ public final class ConcurrencyLimit {
     }
 
     /// Halves the limit, because the heap was full while some calls ran.
-    synchronized int halve(int ran, long now) {
+    ///
+    /// @param isLikelyCause whether one of them got the error
+    synchronized int halve(int ran, boolean isLikelyCause, long now) {
+        gotError |= isLikelyCause;
         applies = hadFullHeap = true;
         reason = Reason.FULL_HEAP;
         calls = Math.max(1, ran / 2);

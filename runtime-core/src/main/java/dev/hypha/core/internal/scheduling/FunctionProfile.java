@@ -76,9 +76,9 @@ public final class FunctionProfile {
         return limit;
     }
 
-    /// Gives a new call a turn, if none waits and the limit has room.
+    /// Gives a new call a turn, if it need not wait.
     public ConcurrencyLimit.@Nullable Turn tryTurn(long now) {
-        return waiting == 0 ? limit.tryTurn(now) : null;
+        return limit.tryTurn(waiting > 0, now);
     }
 
     public boolean hasWaiting() {

@@ -1,6 +1,7 @@
 package dev.hypha.core.internal.scheduling;
 
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up. What
 /// was
@@ -9,26 +10,28 @@ final class HeapShare {
     /// The part of the free heap that calls may fill. The rest is for garbage, and for what they have yet to allocate.
     private static final double SHARE = 0.55;
 
-    private static final double SHARE_MAX = 0.85;
-    private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double SHARE_MAX = 0.95;
+    private static final double SHARE_OF_REPEATS = 0.7;
+    private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int TRIAL_DOUBLINGS_MAX = 7;
 
     private Readings.HeapBytes heap = new Readings.HeapBytes(0, 0, 1);
     private long liveBefore;
     private long usedBefore;
     private int calls;
 
-    // A few more calls show whether the growth is theirs.
-    private boolean isTried;
-    private long trialBegan;
-    private long trialUsed;
-    private int trialCalls;
+    private @Nullable HeapTrial trial;
+    private int lent;
+    private int confirmations;
+    private long confirmed;
 
     /// Counts growth from now on.
     void begin(long used) {
         liveBefore = usedBefore = used;
         calls = 0;
-        trialCalls = 0;
-        isTried = false;
+        trial = null;
+        confirmations = 0;
+        lent = 0;
     }
 
     /// @param running the most calls that have run at once since the last reading
@@ -44,9 +47,8 @@ final class HeapShare {
         calls = ran / 2;
     }
 
-    /// How many fit, but at least as many as have run.
     int fitting() {
-        return fitting(SHARE, liveBefore, heap.live());
+        return fitting(SHARE, liveBefore, heap.live()) - lent;
     }
 
     /// How many fit even if none of the new objects is garbage.
@@ -56,35 +58,58 @@ final class HeapShare {
 
     /// With more than these, the heap would be full.
     int barelyFitting() {
-        return fitting(SHARE_MAX, liveBefore, heap.live());
+        return isTheirs() ? fitting(SHARE_MAX, liveBefore, heap.live()) : Integer.MAX_VALUE;
     }
 
     private int fitting(double share, long before, long now) {
-        return Math.max(calls, (int) (Math.max(1, calls) * share * (heap.max() - before) / Math.max(1, now - before)));
+        return (int) (Math.max(1, calls) * share * (heap.max() - before) / Math.max(1, now - before));
     }
 
-    /// Tests once whether something else has filled the heap, such as the arguments of the calls that wait.
+    /// Begins a [HeapTrial] if one is due, and its calls would fit in any case.
     ///
-    /// @return how many more calls to start for that
-    int trial(long now) {
-        if (!isTried) {
-            isTried = true;
-            trialBegan = now;
-        } else if (trialCalls >= 0 && now - trialBegan >= TRIAL_NANOS) {
-            if (trialCalls == 0) {
-                trialBegan = now;
-                trialUsed = heap.used();
-                trialCalls = calls;
-                return Math.max(1, calls / 8);
-            }
-            boolean isTheirs =
-                    calls == trialCalls || 4 * Math.abs(heap.used() - trialUsed) > (calls - trialCalls) * bytesOfEach();
-            trialCalls = -1;
-            if (!isTheirs) {
-                begin(heap.used());
-            }
+    /// @return how many more calls to start for it
+    int tryMore(int limit, long now) {
+        boolean isDue = trial == null && (confirmations == 0 || now - confirmed >= TRIAL_PAUSE_NANOS << confirmations);
+        return isDue && fitting(isTheirs() ? SHARE_OF_REPEATS : SHARE_MAX, liveBefore, heap.live()) > limit + limit / 8
+                ? beginTrial(limit, true)
+                : 0;
+    }
+
+    /// Begins a trial in any case.
+    ///
+    /// @param takesBack whether its calls are too many if they take memory
+    int beginTrial(int limit, boolean takesBack) {
+        HeapTrial begun = new HeapTrial(heap, limit, bytesOfEach());
+        trial = begun;
+        lent = takesBack ? begun.more() : 0;
+        return begun.more();
+    }
+
+    /// Evaluates the trial, if there is one.
+    ///
+    /// @return by how much the limit must go back
+    int judge(int running, long now) {
+        HeapTrial.Result result = trial == null ? HeapTrial.Result.OPEN : trial.read(heap, running, now);
+        if (result == HeapTrial.Result.NOT_THEIRS) {
+            begin(heap.used());
+            read(heap, running);
+        } else if (result == HeapTrial.Result.THEIRS) {
+            trial = null;
+            confirmations = Math.min(confirmations + 1, TRIAL_DOUBLINGS_MAX);
+            confirmed = now;
+            return lent;
         }
         return 0;
+    }
+
+    /// Whether a trial has shown that the calls take the memory.
+    boolean isTheirs() {
+        return confirmations > 0;
+    }
+
+    /// The most calls that have run at once.
+    int peak() {
+        return calls;
     }
 
     private long bytesOfEach() {

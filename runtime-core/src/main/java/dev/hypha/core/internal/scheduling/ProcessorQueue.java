@@ -273,10 +273,11 @@ public final class ProcessorQueue<C> {
     /// Halves the number of calls of a function that run at once.
     ///
     /// @param running how many ran when the heap was full
+    /// @param gotError whether one of them got the error
     /// @return the new limit
-    public int heapWasFull(FunctionProfile function, int running, long now) {
+    public int heapWasFull(FunctionProfile function, int running, boolean gotError, long now) {
         watchLimit(function, now);
-        return function.limit.halve(running, now);
+        return function.limit.halve(running, gotError, now);
     }
 
     /// Counts a call that has begun without a turn.

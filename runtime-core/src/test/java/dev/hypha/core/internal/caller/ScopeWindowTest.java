@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /// The rules of a window that adapts.
 class ScopeWindowTest {
     private boolean memoryIsShort;
-    private final ScopeWindow window = ScopeWindow.adaptive(() -> memoryIsShort);
+    private final ScopeWindow window = ScopeWindow.adaptive(_ -> memoryIsShort);
 
     private int heldWithRoomFor(int calls) {
         int held = 0;

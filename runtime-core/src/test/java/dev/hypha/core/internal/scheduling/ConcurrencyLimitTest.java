@@ -2,6 +2,8 @@ package dev.hypha.core.internal.scheduling;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.core.internal.scheduling.SimulatedWorker.Allocates;
@@ -34,11 +36,11 @@ class ConcurrencyLimitTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void callsThatDownloadAndThenComputeFitTheHeap(boolean withDistantDeadline) {
-if (withDistantDeadline) {
-worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
-}
+    @ValueSource(booleans = {false, true})
+    void callsThatDownloadAndThenComputeFitTheHeap(boolean withDistantDeadline) {
+        if (withDistantDeadline) {
+            worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
+        }
         worker.spawn(function, 100, new Waits(100), new Allocates(36), new Computes(200));
         worker.finish();
 
@@ -55,7 +57,7 @@ worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
         assertEquals("each takes about 36 MB of the heap", reason());
         worker.finish();
 
-        atMost(650, worker.mostMegabytes);
+        atMost(680, worker.mostMegabytes);
         atMost(1.2 * 4 * 4_200, function.lastEnd);
     }
 
@@ -144,6 +146,7 @@ worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
         worker.spawn(function, 500, new Waits(5_000));
         worker.pass(10);
         worker.megabytes += 600;
+        worker.makesGarbage = true;
         worker.finish();
 
         atMost(3_500, function.longestDelay);
@@ -152,18 +155,22 @@ worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
     @ParameterizedTest
     @CsvSource({"100, 1000", "2700, 3000", "300, 2500"})
     void aFirstBurstMeetsItsDeadline(int time, int within) {
-        worker.options = ticket -> ticket.dueAt(TimeUnit.MILLISECONDS.toNanos(within), 0);
+        worker.spawn(function, 3, new Waits(20));
+        worker.spawn(function, 2, new Waits(500));
+        worker.pass(10);
+        worker.megabytes += 600;
+        worker.options = ticket -> ticket.dueAt(worker.now() + TimeUnit.MILLISECONDS.toNanos(within), worker.now());
+        worker.pass(100);
         worker.spawn(function, 2_000, new Waits(time));
         worker.finish();
 
-        atMost(within, function.lastEnd);
+        atMost(110 + within, function.lastEnd);
     }
-
 
     @Test
     void aFullHeapHalvesAlsoTheCallsThatPassTheLimitUntilItIsForgotten() {
         worker.options = Ticket::passLimit;
-        assertEquals(10, worker.queue.heapWasFull(function.profile, 20, 0));
+        assertEquals(10, worker.queue.heapWasFull(function.profile, 20, true, 0));
         worker.spawn(function, 100, new WaitsUntil(() -> function.mostAtOnce >= 100));
         worker.pass(400);
         assertEquals(10, function.running);
@@ -181,5 +188,22 @@ worker.options = ticket -> ticket.dueAt(TimeUnit.MINUTES.toNanos(1), 0);
         worker.finish();
 
         assertFalse(function.profile.limit().applies());
+    }
+
+    @Test
+    void aSingleCallPassesABatchThatQueuesElsewhere() {
+        worker.spawn(function, 3_000, new Queries(20));
+        worker.pass(2_000);
+
+        assertNotNull(function.profile.tryTurn(worker.now()));
+        assertNull(function.profile.tryTurn(worker.now()));
+    }
+
+    @Test
+    void aFirstBurstOfShortCallsTakesAboutHalfASecond() {
+        worker.spawn(function, 200, new Waits(50));
+        worker.finish();
+
+        atMost(600, function.lastEnd);
     }
 }

@@ -66,6 +66,9 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     int megabytes = 30;
     int mostMegabytes;
 
+    /// Whether the application fills 100 MB with garbage between two collections.
+    boolean makesGarbage;
+
     /// Applied to the ticket of each new call.
     Consumer<Ticket<Call>> options = _ -> {};
 
@@ -199,12 +202,12 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
 
     @Override
     public HeapBytes heap() {
-        return new HeapBytes(usedHeap(), usedHeap(), 1_000L << 20);
+        return new HeapBytes((long) megabytes << 20, usedHeap(), 1_000L << 20);
     }
 
     @Override
     public long usedHeap() {
-        return (long) megabytes << 20;
+        return (megabytes + (makesGarbage ? millis % 700 / 7L : 0)) << 20;
     }
 
     @Override
