@@ -3,21 +3,17 @@ package dev.hypha.core;
 import dev.hypha.CallOptions;
 import dev.hypha.Failure;
 import dev.hypha.RetryPolicy;
-import dev.hypha.core.internal.caller.CallerState;
 import dev.hypha.core.internal.caller.OpenCalls;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.caller.StartRate;
-import dev.hypha.core.internal.code.BoundFunctions;
-import dev.hypha.core.internal.code.Unit;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.support.TimeLimit;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Places the attempts of the calls that a node spawns: chooses where each goes, runs it here or sends it there, and
+/// Places the attempts of the calls that a node spawns: chooses where each goes, hands it to the [Attempts], and
 /// keeps the calls that wait for a node or for their next attempt.
 final class Dispatcher {
     /// The pause before a moved call looks for a node again.
@@ -32,10 +28,16 @@ final class Dispatcher {
     private final PendingCalls pending = new PendingCalls();
     private final OpenCalls open = new OpenCalls();
     private final WorkerWaits workerWaits;
+    private final Attempts attempts;
 
     Dispatcher(NodeParts node) {
         this.node = node;
         this.workerWaits = new WorkerWaits(node);
+        this.attempts = new Attempts(node);
+    }
+
+    Attempts attempts() {
+        return attempts;
     }
 
     OpenCalls open() {
@@ -129,7 +131,7 @@ final class Dispatcher {
                 : 0;
         switch (node.peers().destinations().choose(call)) {
             case Choice.Here _ -> {
-                @Nullable Failure refusal = runHere(call);
+                @Nullable Failure refusal = attempts.runHere(call);
                 if (refusal != null) {
                     SpawnExtras more = call.extras();
                     more.refusedBy(node.id());
@@ -138,7 +140,7 @@ final class Dispatcher {
                     dispatchAfter(call, 0);
                 }
             }
-            case Choice.There(var link) -> sendOver(link, call);
+            case Choice.There(var link) -> attempts.sendOver(link, call);
             case Choice.Apart _ -> {
                 if (enterPending(call)) {
                     node.suspects().await(call);
@@ -160,106 +162,6 @@ final class Dispatcher {
                 }
             }
         }
-    }
-
-    // ---- placing
-
-    /// Returns null, or why this node cannot start a call of the unit now
-    @Nullable
-    Failure runHere(SpawnedCall<?> call) {
-        @Nullable Failure fenced = node.fencing().refusal(call.call().function(), true);
-        if (fenced != null) {
-            call.failUnplaced(fenced);
-            return null;
-        }
-        Optional<String> version = call.call().unit();
-        if (version.isEmpty()) {
-            boolean unusedAdmitted = runIn(node.classPath(), call);
-            return null;
-        }
-        @Nullable Unit unit = node.units().enter(version.get());
-        if (unit == null) {
-            return node.units().refusal(version.get());
-        } else if (!runIn(unit, call)) {
-            unit.leave();
-        }
-        return null;
-    }
-
-    /// @return false if the call has ended without an execution
-    private boolean runIn(Unit unit, SpawnedCall<?> call) {
-        long id = call.call().function().id();
-        BoundFunctions.@Nullable Entry function = unit.functions().get(id);
-        @Nullable Failure lack = unit.isClassPath() ? null : NodeUnits.lack(unit, id);
-        if (function == null || lack != null) {
-            call.fail(lack == null ? node.functions().unknown(id) : lack);
-            return false;
-        }
-        @Nullable Failure denied = node.guard().refusal(call.callers(), function);
-        if (denied != null) {
-            node.events().callRefused(call.call().function().name(), denied);
-            call.fail(denied);
-            return false;
-        }
-        Object arguments;
-        try {
-            arguments = SpawnArguments.forUnit(unit, function.descriptor(), call);
-        } catch (RuntimeException | Error e) {
-            call.fail(unencodable(call, e));
-            return false;
-        }
-        if (call.isDone()) {
-            return false; // its deadline has passed meanwhile
-        }
-        call.known().restoreHere();
-        LocalExecution execution = new LocalExecution(node, unit, call, arguments);
-        call.observer.placed(node.id(), call.attempt());
-        execution.arrived(function, call.trace());
-        if (!call.goesTo(execution)) {
-            Endings.fail(execution, SpawnedCall.CANCELLED);
-        } else if (function.isOperation()) {
-            node.executions().admission().admitOperation(execution);
-        } else {
-            node.executions().admission().admitOwn(execution);
-        }
-        return true;
-    }
-
-    /// Sends an attempt to the same process again, over a new connection.
-    void sendAgain(SpawnedCall<?> call, CallerLink broken, CallerLink link) {
-        if (call.wins(CallerState.Event.RUN, broken)) {
-            call.extras().hasRun(new Failure.Lost(link.peerId())); // it may have, so no other node may get it
-            call.extras().onlyNode = link.peerId();
-            call.placeAgain();
-            sendOver(link, call);
-        }
-    }
-
-    private void sendOver(CallerLink link, SpawnedCall<?> call) {
-        @Nullable Failure fenced = node.fencing().refusal(call.call().function(), false);
-        if (fenced != null) {
-            call.failUnplaced(fenced);
-            return;
-        }
-        @Nullable String tooMany = call.callers().tooMany();
-        if (tooMany != null) {
-            call.fail(new Failure.Denied(node.id(), "HYP-AUTH-006 " + tooMany));
-            return;
-        }
-        try {
-            SpawnArguments.prepare(call, link);
-        } catch (RuntimeException | Error e) {
-            call.fail(unencodable(call, e));
-            return;
-        }
-        if (call.isDone() || !link.outgoing().send(call)) {
-            SpawnArguments.release(call); // it may have ended before they were encoded
-        }
-    }
-
-    private static Failure unencodable(SpawnedCall<?> call, Throwable e) {
-        return OutcomeFrame.unencodable(
-                "the arguments of " + call.call().function().name(), e);
     }
 
     // ---- waiting
@@ -402,7 +304,7 @@ final class Dispatcher {
         try {
             SpawnArguments.save(call);
         } catch (RuntimeException | Error e) {
-            call.fail(unencodable(call, e));
+            call.fail(Attempts.unencodable(call, e));
             return false;
         }
         return pending.add(call);

@@ -35,7 +35,7 @@ final class HostedCall<R> extends SpawnedCall<R> implements StoredRun.Control {
 
     @Override
     void dispatch() {
-        if (node.dispatcher().runHere(this) != null) {
+        if (node.dispatcher().attempts().runHere(this) != null) {
             fail(new Failure.NotStarted("node " + node.id() + " has unloaded the unit"));
         }
         if (target() instanceof LocalExecution here

@@ -100,7 +100,7 @@ final class UndecidedCalls {
             return call -> call.attemptFailed(new Failure.Lost(callee), link);
         }
         if (now != null && !now.isClosed() && now.incarnation() == link.incarnation()) {
-            return call -> node.dispatcher().sendAgain(call, link, now);
+            return call -> node.dispatcher().attempts().sendAgain(call, link, now);
         }
         boolean restarted = now != null && !now.isClosed();
         if (killed.contains(callee)
