@@ -130,7 +130,14 @@ public final class Scenario implements Callable<Integer> {
         }
         if (process.name.equals(Cluster.CLIENT) && process.isUp() && own.nextInt(4) == 0) {
             journal.troubles.add(Circumstances.Trouble.CLOSED_CALLER);
-            var _ = process.leave(Cluster.PATIENCE);
+            boolean cutsOff = own.nextBoolean();
+            if (cutsOff) { // so it closes while calls are between two attempts
+                journal.troubles.add(Circumstances.Trouble.CUT_OFF);
+                journal.awaitChance(Mix.moment(own));
+            }
+            if (process.isUp()) {
+                var _ = process.leave(cutsOff ? Mix.moment(own) : Cluster.PATIENCE);
+            }
         }
     }
 
