@@ -104,7 +104,8 @@ final class LibraryBridge implements NodeBridge {
         if (node.departure().isClosed()) {
             throw new IllegalStateException("HYP-RUN-001 the runtime of node " + node.id() + " is closed");
         }
-        SpawnedCall<R> spawned = new SpawnedCall<>(call, node, node.sequence().incrementAndGet(), null, false);
+        SpawnedCall<R> spawned =
+                new SpawnedCall<>(call, node, node.dispatcher().open().nextNumber(), null, false);
         node.dispatcher().start(spawned, TimeLimit.NONE);
         return spawned;
     }

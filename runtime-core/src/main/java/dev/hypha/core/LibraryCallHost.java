@@ -88,7 +88,8 @@ final class LibraryCallHost implements CallHost {
 
     @Override
     public StoredRun.Control start(Call<?> call, StoredRun run) {
-        HostedCall<?> hosted = new HostedCall<>(call, node, node.sequence().incrementAndGet(), run);
+        HostedCall<?> hosted =
+                new HostedCall<>(call, node, node.dispatcher().open().nextNumber(), run);
         node.dispatcher().start(hosted, TimeLimit.NONE);
         return hosted;
     }

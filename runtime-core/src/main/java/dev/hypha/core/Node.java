@@ -236,7 +236,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     private <R> SpawnedCall<R> newCall(Call<R> call, boolean detached) {
         parts.departure().checkSpawn();
-        long number = parts.sequence().incrementAndGet();
+        long number = parts.dispatcher().open().nextNumber();
         @Nullable Execution parent = Execution.currentOrNull();
         @Nullable Listeners listeners = parts.events().listeners();
         SpawnedCall<R> spawned = new SpawnedCall<>(call, parts, number, parent, detached);
@@ -248,7 +248,9 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public Explanation explain(Call<?> call) {
-        return parts.peers().destinations().explain(call, parts.sequence().get() + 1);
+        return parts.peers()
+                .destinations()
+                .explain(call, parts.dispatcher().open().lastNumber() + 1);
     }
 
     @Override

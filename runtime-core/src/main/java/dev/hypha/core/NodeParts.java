@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,6 @@ final class NodeParts {
     private final FutureWaits futureWaits = new FutureWaits(this);
     private final Programs programs = new Programs();
     private final FunctionPools pools = new FunctionPools();
-    private final AtomicLong sequence = new AtomicLong();
     private final Dispatcher dispatcher;
     private final Peers peers;
     private final Channels channels;
@@ -231,11 +229,6 @@ final class NodeParts {
 
     Dispatcher dispatcher() {
         return dispatcher;
-    }
-
-    /// The number of the last task that this node has spawned.
-    AtomicLong sequence() {
-        return sequence;
     }
 
     NodeHealth health() {

@@ -18,6 +18,7 @@ import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
+import dev.hypha.core.internal.support.Fields;
 import dev.hypha.spi.WireException;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.Connection;
@@ -27,6 +28,8 @@ import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.IncomingFrame;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.internal.ManagedConnection;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// A call is added to [#calls] when it is written, by the one thread that may write at that time. The event loop
 /// removes it when the callee reports its end, which may be after its deadline.
 final class OutgoingCalls {
+    private static final VarHandle ENDED_CALLS = Fields.handle(MethodHandles.lookup(), "endedCalls", long.class);
 
     private final NodeParts node;
     private final CallerLink link;
@@ -59,6 +63,9 @@ final class OutgoingCalls {
 
     /// The number of calls that have ended. Only the event loop changes it.
     private volatile long endedCalls;
+
+    /// The credit of the outcomes of the present read, which is returned in one step.
+    private long bytesRead;
 
     OutgoingCalls(NodeParts node, CallerLink link) {
         this.node = node;
@@ -260,7 +267,7 @@ final class OutgoingCalls {
             boolean unusedWon = call.wins(Event.RUN, link);
             results.readLater(call, body, size);
         }
-        connection.consumed(size);
+        bytesRead += size;
     }
 
     private void onFailure(IncomingFrame frame, SpawnedCall<?> call) {
@@ -287,9 +294,8 @@ final class OutgoingCalls {
         connection.consumed(size);
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // the event loop is the only writer
     private void remove(long id, SpawnedCall<?> call) {
-        endedCalls++;
+        ENDED_CALLS.setRelease(this, endedCalls + 1); // without a fence, which every call would pay for
         calls.remove(id, call);
     }
 
@@ -316,6 +322,9 @@ final class OutgoingCalls {
 
     void onReadComplete() {
         results.startAll();
+        long bytes = bytesRead;
+        bytesRead = 0;
+        connection.consumed(bytes);
     }
 
     /// Ends the attempts of all calls. No thread writes or reads any more, so none changes from queued to started.

@@ -111,14 +111,15 @@ final class Outbox {
             return false;
         }
         stalled = false;
-        OutgoingFrame frame = data.peek();
+        OutgoingFrame frame = data.poll();
         if (frame == null) {
             return false;
         }
-        if (!control.isEmpty()) {
-            return true; // it may have been added before this frame, which must not pass it
+        for (OutgoingFrame urgent = control.poll(); urgent != null; urgent = control.poll()) {
+            encode(
+                    urgent,
+                    FrameLayout.LANE_CONTROL); // it may have been added before this frame, which must not pass it
         }
-        data.remove();
         backlog.removed(frame);
         if (frame instanceof LastFrame closing) {
             last = closing;

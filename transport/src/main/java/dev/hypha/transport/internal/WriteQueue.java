@@ -121,7 +121,8 @@ final class WriteQueue {
 
     /// Writes if there may be something to write now.
     void turn() {
-        while (hasWork() && OWNED.compareAndSet(this, false, true)) {
+        // On a busy connection this reading spares most senders the queues and a failing compare-and-set.
+        while (!(boolean) OWNED.getVolatile(this) && hasWork() && OWNED.compareAndSet(this, false, true)) {
             if (!write()) {
                 return;
             }
