@@ -19,7 +19,6 @@ public final class Stalls {
     /// Without any switch, a thread that spins would hang the simulation instead of failing its seed.
     private static final int ONE_CALM_SWITCH_IN = 512;
 
-    private static final int ONE_STALL_OF_SLOW_THREAD_IN = 40;
     private static final int STALLS_PER_POINT = 3;
     private static final int STALLS_PER_BUDGET_MIN = 7;
 
@@ -34,6 +33,7 @@ public final class Stalls {
     private int oneSlowPointIn = 250;
     private boolean enabled;
     private @Nullable Thread slowThread;
+    private int oneStallOfSlowThreadIn;
 
     private static final class Point {
         int stallsLeft;
@@ -70,7 +70,7 @@ public final class Stalls {
             stall();
         } else if (enabled
                 && Thread.currentThread().equals(slowThread)
-                && random.nextInt(ONE_STALL_OF_SLOW_THREAD_IN) == 0) {
+                && random.nextInt(oneStallOfSlowThreadIn) == 0) {
             stall();
         } else if (random.nextInt(enabled ? oneSwitchIn : ONE_CALM_SWITCH_IN) == 0) {
             Thread.yield();
@@ -101,6 +101,7 @@ public final class Stalls {
     /// The calling thread, which injects the fault, may from now on stall anywhere.
     public void expectFault() {
         slowThread = random.nextBoolean() ? Thread.currentThread() : null;
+        oneStallOfSlowThreadIn = 3 << random.nextInt(5);
         oneSlowPointIn = 8 << random.nextInt(4);
     }
 
