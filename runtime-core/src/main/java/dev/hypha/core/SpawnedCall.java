@@ -498,8 +498,8 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
     @Override
     public String toString() {
         @Nullable Checkpoint checkpoint = known().checkpoint;
-        String where =
-                isDone() ? "ended" : isQueuedThere() ? "queued" : target() == null ? "being placed" : "under way";
+        boolean isQueued = CallerState.phase(state) == Phase.QUEUED;
+        String where = isDone() ? "ended" : isQueued ? "queued" : target() == null ? "being placed" : "under way";
         return "task " + id() + " " + call().function().name() + " (" + where
                 + (checkpoint == null ? ")" : ", checkpoint of " + checkpoint.size() + " bytes)");
     }
