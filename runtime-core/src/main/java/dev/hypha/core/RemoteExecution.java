@@ -170,7 +170,9 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
             node.executions().moved();
         }
         Endings.record(this, why);
-        if (detached() && why.mayHaveRun() && !(why instanceof Failure.Moved)) {
+        if (detached()
+                && (why.mayHaveRun() || !takenBack)
+                && !(why instanceof Failure.Moved || why instanceof Failure.Rejected)) {
             session.sentFailures().add(this, why); // first: the session may close after the next check
         }
         if (session.isClosed() || (why.mayHaveRun() && !session.knows(Features.ORPHANS))) {

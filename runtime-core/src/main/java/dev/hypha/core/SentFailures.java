@@ -12,6 +12,9 @@ final class SentFailures {
     /// A connection can be silent this long before it ends.
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+    /// A call that was handed back longer ago has most likely been placed again.
+    private static final long RETURNED_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int KEPT_MAX = 1_000;
 
     private record Sent(RemoteExecution call, Failure why, long atNanos) {}
@@ -26,7 +29,16 @@ final class SentFailures {
     /// Logs the recent failures, because the connection has ended.
     synchronized void warn() {
         forgetOld();
-        sent.forEach(each -> each.call().warnIfDetached(each.why()));
+        for (Sent each : sent) {
+            if (each.why().mayHaveRun()) {
+                each.call().warnIfDetached(each.why());
+            } else if (System.nanoTime() - each.atNanos() < RETURNED_NANOS) {
+                each.call()
+                        .warnIfDetached(new Failure.NotStarted(
+                                "it was handed back just before the connection ended, and its caller may have placed it again ("
+                                        + each.why().code() + ")"));
+            }
+        }
         sent.clear();
     }
 
