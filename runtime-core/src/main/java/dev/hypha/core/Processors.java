@@ -145,9 +145,11 @@ final class Processors {
         return ticket;
     }
 
-    /// A program that declares what its calls need has said how many may run.
+    /// Whoever declares what calls need, or gives the node fewer slots, has said how many may run. Calls would
+    /// otherwise
+    /// go back and forth between the queue for slots and this one.
     private boolean passLimit(Map<String, Long> resources) {
-        return !slowStart || !resources.isEmpty();
+        return !slowStart || !resources.isEmpty() || node.options().concurrency() < NodeOptions.DEFAULT.concurrency();
     }
 
     /// Sets whether the limits of functions hold before the heap was full.
