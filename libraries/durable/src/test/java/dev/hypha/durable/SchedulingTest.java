@@ -33,10 +33,15 @@ class SchedulingTest extends WithWorkers {
     }
 
     private void startWorker(String name) {
+        startWorker(name, true);
+    }
+
+    private void startWorker(String name, boolean slowStart) {
         start(
                 50,
                 builder -> builder.functions(new DemandingCatalogue())
                         .bind(Demanding.class, new Demanding(scripts))
+                        .slowStart(slowStart)
                         .node(name, node -> node.resource("hypha.processors", 1).resource("hypha.memory", 100 << 20)));
     }
 
@@ -51,7 +56,7 @@ class SchedulingTest extends WithWorkers {
     /// Lets the worker claim a whole batch of a function that it does not know yet, and waits until it has handed
     /// back what it could not begin.
     private void startBatch() {
-        startWorker("first");
+        startWorker("first", false); // else it claims one by one, and may claim again after the wait below
         durable.operator().pause(DurableOperator.ALL_FUNCTIONS);
         for (int i = 0; i < BATCH; i++) {
             scripts.define("c" + i, this::compute);
