@@ -109,7 +109,7 @@ final class Processors {
         }
         if (!function.computes()
                 && call.declaredProcessors() == 0
-                && (!function.limit().applies() || tryTurn(call, function))) {
+                && (needsNoTurn(call, function.limit()) || tryTurn(call, function))) {
             function.countCall();
             return true;
         }
@@ -130,6 +130,10 @@ final class Processors {
         return request.entry == Gate.Entry.RUN;
     }
 
+    private boolean needsNoTurn(Execution call, ConcurrencyLimit limit) {
+        return !limit.applies() || (passLimit(call.demands().resources()) && !limit.hadFullHeap());
+    }
+
     private static boolean tryTurn(Execution call, FunctionProfile function) {
         call.turn = function.tryTurn(System.nanoTime());
         return call.turn != null;
@@ -146,8 +150,7 @@ final class Processors {
     }
 
     /// Whoever declares what calls need, or gives the node fewer slots, has said how many may run. Calls would
-    /// otherwise
-    /// go back and forth between the queue for slots and this one.
+    /// otherwise go back and forth between the queue for slots and this one.
     private boolean passLimit(Map<String, Long> resources) {
         return !slowStart || !resources.isEmpty() || node.options().concurrency() < NodeOptions.DEFAULT.concurrency();
     }

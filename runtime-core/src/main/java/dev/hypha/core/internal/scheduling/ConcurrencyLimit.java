@@ -71,7 +71,7 @@ public final class ConcurrencyLimit {
     private Reason reason = Reason.GROWS;
 
     private boolean hasPrograms;
-    private boolean hadFullHeap;
+    private volatile boolean hadFullHeap;
     private boolean gotError;
 
     private int running;
@@ -164,8 +164,7 @@ public final class ConcurrencyLimit {
         }
     }
 
-    /// Gives a new call a turn without the queue's lock, if there is room.
-    /// A few single calls also pass a batch that
+    /// Gives a new call a turn without the queue's lock, if there is room. A few single calls also pass a batch that
     /// queues elsewhere, because they may be for another host or tenant.
     synchronized @Nullable Turn tryTurn(boolean othersWait, long now) {
         if (isWatched && !othersWait && running < calls) {
@@ -227,6 +226,11 @@ public final class ConcurrencyLimit {
         return !applies || (passing && !hadFullHeap)
                 ? Integer.MAX_VALUE
                 : Math.max(0, (calls == 0 ? nodeProcessors : calls) - running);
+    }
+
+    /// Whether the limit also holds for calls that would pass it.
+    public boolean hadFullHeap() {
+        return hadFullHeap;
     }
 
     // ---- adjusting
