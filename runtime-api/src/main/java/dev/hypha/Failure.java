@@ -281,7 +281,7 @@ public sealed interface Failure {
         public String message() {
             return "nodes " + nodes
                     + " were lost one after the other while they ran the call, so it is not retried; find out there"
-                    + " why the nodes fail before you spawn it again";
+                    + " why the nodes fail before you spawn it again. With @OwnProcess, a crash fails only its call";
         }
 
         @Override
@@ -348,7 +348,7 @@ public sealed interface Failure {
         public String message() {
             if (abandoned) {
                 return "cancelled, but the function ignored the interrupt and was abandoned while it was still"
-                        + " running; make it check TaskContext.current().cancellation()";
+                        + " running; make it check TaskContext.current().cancellation(), or give its class @OwnProcess, which kills it";
             }
             return started ? "cancelled while running" : "cancelled before it started";
         }

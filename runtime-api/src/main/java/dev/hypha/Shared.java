@@ -33,7 +33,10 @@ public record Shared<T>(String key) {
             throw new IllegalStateException("HYP-SHARE-003 no distributed function runs on this thread; call get() in"
                     + " the function before it starts other threads, or use Sharing.of(runtime).get(shared)");
         }
-        return SharedValues.find().get(TaskContext.current().runtime(), this);
+        TaskContext task = TaskContext.current();
+        return task instanceof SharedValues.Source source
+                ? source.get(this)
+                : SharedValues.find().get(task.runtime(), this);
     }
 
     /// Leaves out the key.

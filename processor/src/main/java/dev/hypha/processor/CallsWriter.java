@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.annotation.processing.Generated;
@@ -37,15 +38,17 @@ final class CallsWriter {
     private final TypeAccess access;
     private final Deprecations deprecations;
     private final ClassModel model;
+    private final Optional<ProcessModel> process;
     private final ClassName name;
     private final Map<FunctionModel, ClassName> descriptors = new LinkedHashMap<>();
 
-    CallsWriter(Elements elements, Types types, ClassModel model) {
+    CallsWriter(Elements elements, Types types, ClassModel model, Optional<ProcessModel> process) {
         this.elements = elements;
         this.types = types;
         this.access = new TypeAccess(elements);
         this.deprecations = new Deprecations(elements);
         this.model = model;
+        this.process = process;
         this.name = model.generated(SUFFIX);
         Set<String> variables = model.functions().stream()
                 .flatMap(each -> each.signature().parameters().stream())
@@ -53,6 +56,7 @@ final class CallsWriter {
                 .collect(Collectors.toSet());
         GeneratedNames names = new GeneratedNames(
                 variables, model.namesInInvocations(), name.simpleName(), DescriptorWriter.ARGUMENTS);
+        process.ifPresent(_ -> names.reserve(ProcessWriter.NAME));
         model.functions().forEach(each -> descriptors.put(each, name.nestedClass(names.next(each.methodName()))));
     }
 
@@ -73,8 +77,9 @@ final class CallsWriter {
         descriptors.forEach((function, descriptor) -> {
             calls.addField(constant(function, descriptor));
             calls.addMethod(factory(function, descriptor));
-            calls.addType(new DescriptorWriter(function, descriptor, access).write());
+            calls.addType(new DescriptorWriter(function, descriptor, access, process).write());
         });
+        process.ifPresent(each -> calls.addType(new ProcessWriter(model, each).write()));
         return calls.build();
     }
 

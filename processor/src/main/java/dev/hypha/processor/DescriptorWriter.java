@@ -13,12 +13,15 @@ import com.palantir.javapoet.WildcardTypeName;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.FunctionOptions;
 import dev.hypha.spi.FunctionTraits;
+import dev.hypha.spi.ProcessClass;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
@@ -39,11 +42,13 @@ final class DescriptorWriter {
 
     private final TypeAccess access;
     private final FunctionModel function;
+    private final Optional<ProcessModel> process;
     private final ClassName name;
     private final ClassName arguments;
     private final TypeName result;
 
-    DescriptorWriter(FunctionModel function, ClassName name, TypeAccess access) {
+    DescriptorWriter(FunctionModel function, ClassName name, TypeAccess access, Optional<ProcessModel> process) {
+        this.process = process;
         this.access = access;
         this.function = function;
         this.name = name;
@@ -53,21 +58,20 @@ final class DescriptorWriter {
 
     /// Writes the class.
     TypeSpec write() {
-        TypeSpec.Builder descriptor = TypeSpec.classBuilder(name)
+        ClassName base = ClassName.get(process.isPresent() ? ProcessFunction.class : FunctionDescriptor.class);
+        TypeSpec.Builder descriptor = singleton(name)
                 .addJavadoc("How [#$L] runs and crosses machines. Null is passed on as null.", function.methodName())
                 .addAnnotation(NullUnmarked.class)
-                .addModifiers(Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(ClassName.get(FunctionDescriptor.class), arguments, result))
-                .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
-                        .initializer("new $T()", name)
-                        .build())
+                .superclass(ParameterizedTypeName.get(base, arguments, result))
                 .addMethod(constructor())
                 .addMethod(invoke())
                 .addMethod(writeArguments())
                 .addMethod(readArguments())
                 .addMethod(writeResult())
                 .addMethod(readResult());
-        if (!function.isStatic()) {
+        if (process.isPresent()) {
+            descriptor.addMethod(owner());
+        } else if (!function.isStatic()) {
             descriptor.addMethod(receiverType());
         }
         function.declaration().checkpoint().ifPresent(type -> descriptor.addMethod(checkpointType(type)));
@@ -98,18 +102,19 @@ final class DescriptorWriter {
     /// The last arguments of the constructor. Those that are not declared are left out, so that the code runs on
     /// earlier releases. With them it fails to load there, so they are never ignored.
     private CodeBlock needsAndOptions() {
-        CodeBlock amounts = function.needs().entrySet().stream()
-                .map(each -> CodeBlock.of("$S, $LL", each.getKey(), each.getValue()))
-                .collect(CodeBlock.joining(", "));
+        CodeBlock amounts =
+                process.map(each -> each.addedTo(function.needs())).orElse(function.needs()).entrySet().stream()
+                        .map(each -> CodeBlock.of("$S, $LL", each.getKey(), each.getValue()))
+                        .collect(CodeBlock.joining(", "));
         CodeBlock needs = CodeBlock.of(",\n/* needs= */ $T.of($L)", Map.class, amounts);
         CodeBlock.Builder options = CodeBlock.builder();
         function.options()
                 .timeLimit()
                 .ifPresent(limit -> options.add(".withTimeLimit($T.parse($S))", Duration.class, limit));
-        if (function.options().hasPooledThreads()) {
+        if (function.options().hasPooledThreads() && process.isEmpty()) {
             options.add(".withPooledThreads()");
         }
-        if (options.isEmpty()) {
+        if (options.isEmpty() && process.isEmpty()) {
             return amounts.isEmpty() ? amounts : needs;
         }
         return CodeBlock.of("$L,\n$T.DEFAULT$L", needs, FunctionOptions.class, options.build());
@@ -119,7 +124,7 @@ final class DescriptorWriter {
         String given = variable("arguments");
         String receiver = variable("receiver");
         String target = variable("target");
-        MethodSpec.Builder invoke = overriding("invoke")
+        MethodSpec.Builder invoke = overriding(process.isPresent() ? "invokeHere" : "invoke")
                 .returns(Object.class)
                 .addParameter(arguments, given)
                 .addParameter(Object.class, receiver);
@@ -176,6 +181,13 @@ final class DescriptorWriter {
         return wildcards.length == 0
                 ? ClassName.get(owner)
                 : ParameterizedTypeName.get(ClassName.get(owner), wildcards);
+    }
+
+    private MethodSpec owner() {
+        return overriding("owner")
+                .returns(ProcessClass.class)
+                .addStatement("return $T.INSTANCE", name.peerClass(ProcessWriter.NAME))
+                .build();
     }
 
     private MethodSpec receiverType() {
@@ -269,7 +281,16 @@ final class DescriptorWriter {
         method.addAnnotation(Suppress.warning("unchecked")).addComment(UNCHECKED_REASON);
     }
 
-    private static MethodSpec.Builder overriding(String method) {
+    /// Begins a nested class whose only object is `INSTANCE`.
+    static TypeSpec.Builder singleton(ClassName name) {
+        return TypeSpec.classBuilder(name)
+                .addModifiers(Modifier.STATIC, Modifier.FINAL)
+                .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
+                        .initializer("new $T()", name)
+                        .build());
+    }
+
+    static MethodSpec.Builder overriding(String method) {
         return MethodSpec.methodBuilder(method).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
     }
 }

@@ -60,6 +60,9 @@ public final class DistributedFunctionProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         Generation current = Objects.requireNonNull(generation, "init comes first");
+        if (!current.accepts(annotations, round)) {
+            return true;
+        }
         current.discover(round);
         for (Element each : round.getElementsAnnotatedWith(DistributedFunction.class)) {
             pending.add(FunctionModel.ownerOf(each).getQualifiedName().toString());

@@ -22,8 +22,12 @@ final class GeneratedNames {
         this.variables = Set.copyOf(variables);
         this.classes = Set.copyOf(classes);
         for (String each : reserved) {
-            taken.add(key(each));
+            reserve(each);
         }
+    }
+
+    void reserve(String name) {
+        taken.add(key(name));
     }
 
     /// The name of the nested class for a method.

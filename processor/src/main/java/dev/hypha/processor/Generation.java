@@ -15,6 +15,7 @@ import javax.annotation.processing.FilerException;
 import javax.annotation.processing.Messager;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
@@ -63,6 +64,20 @@ final class Generation {
             }
         }
         print(problems);
+    }
+
+    /// Whether code can be generated for the classes of a round. If not, it reports why.
+    ///
+    /// @param annotations those that occur in it. The class path may be too old to have the others
+    boolean accepts(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+        Set<? extends Element> annotated = round.getElementsAnnotatedWithAny(annotations.stream()
+                .filter(each -> each.toString().startsWith(DistributedFunction.class.getPackageName()))
+                .toArray(TypeElement[]::new));
+        CompileErrors problems = new CompileErrors();
+        CompactFiles.check(annotated, elements, problems);
+        ProcessModel.checkUses(annotated, problems);
+        print(problems);
+        return !problems.any();
     }
 
     /// Notes the codecs and the listed types among the classes of a round.
@@ -127,7 +142,8 @@ final class Generation {
 
     /// Also writes classes with errors. Otherwise the errors would be lost among those about missing classes.
     private void write(ClassModel model, CompileErrors problems) {
-        CallsWriter calls = new CallsWriter(elements, types, model);
+        CallsWriter calls = new CallsWriter(
+                elements, types, model, ProcessModel.read(model.owner(), model.functions(), elements, problems));
         write(calls.write(), model.owner(), problems);
         writeCatalogue(model, calls.constants(), problems);
     }

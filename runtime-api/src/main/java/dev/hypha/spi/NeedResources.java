@@ -8,6 +8,9 @@ public final class NeedResources {
     /// The bytes of a node's heap that calls can reserve.
     public static final String MEMORY = "hypha.memory";
 
+    /// The bytes that the child JVMs of a node's functions may take together.
+    public static final String PROCESS_MEMORY = "hypha.process-memory";
+
     private static final String LIMIT_PREFIX = "hypha.max-per-node/";
 
     private NeedResources() {}
@@ -34,7 +37,15 @@ public final class NeedResources {
     /// @param resource its name
     /// @return false for one that users have named, such as `gpu`
     public static boolean isNeed(String resource) {
-        return resource.equals(PROCESSORS) || resource.equals(MEMORY) || isLimit(resource);
+        return resource.equals(PROCESSORS) || isMemory(resource) || isLimit(resource);
+    }
+
+    /// Whether the amounts of a resource are bytes.
+    ///
+    /// @param resource its name
+    /// @return true for [#MEMORY] and [#PROCESS_MEMORY]
+    public static boolean isMemory(String resource) {
+        return resource.equals(MEMORY) || resource.equals(PROCESS_MEMORY);
     }
 
     /// Writes an amount of a resource for people.
@@ -50,6 +61,7 @@ public final class NeedResources {
         return switch (resource) {
             case PROCESSORS -> amount + (amount == 1 ? " processor" : " processors");
             case MEMORY -> MemorySizes.text(amount) + " of memory";
+            case PROCESS_MEMORY -> MemorySizes.text(amount) + " of " + resource;
             default -> amount + " of " + resource;
         };
     }

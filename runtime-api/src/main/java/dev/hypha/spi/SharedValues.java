@@ -12,6 +12,16 @@ public abstract class SharedValues {
     /// Bound while values are encoded for a store that outlasts shared values. The codec then refuses references.
     public static final ScopedValue<Boolean> STORING = ScopedValue.newInstance();
 
+    /// The context of a call that runs outside its node, and so reads values without a runtime.
+    public interface Source {
+        /// Does what [Shared#get] describes.
+        ///
+        /// @param shared the reference
+        /// @param <T> the type of the value
+        /// @return the value
+        <T> T get(Shared<T> shared);
+    }
+
     private static final class Found {
         static final List<SharedValues> ALL = Services.load(SharedValues.class);
     }
