@@ -97,7 +97,10 @@ public final class Placer {
         String has = NeedResources.text(resource, present);
         String needs = NeedResources.text(resource, needed);
         return "has " + has + " for calls, but the call needs "
-                + (has.equals(needs) ? MemorySizes.text(needed - present) + " more" : needs);
+                + (has.equals(needs) ? MemorySizes.text(needed - present) + " more" : needs)
+                + (resource.equals(NeedResources.PROCESS_MEMORY)
+                        ? " (start it with a larger -D" + resource + ", or lower the memory of @OwnProcess)"
+                        : "");
     }
 
     /// Returns the first taint that keeps the call away, or null. A call that names its node bypasses the

@@ -95,7 +95,7 @@ final class ConfigReader {
     private Map<String, Long> resources() {
         Map<String, Long> resources = new LinkedHashMap<>();
         settings.named(ConfigKey.RESOURCES.declared()).forEach((name, setting) -> {
-            boolean isMemory = name.equals(NeedResources.MEMORY);
+            boolean isMemory = NeedResources.isMemory(name);
             try {
                 String text = setting.single().replace("_", "");
                 long amount = isMemory && !text.matches("\\d+") ? MemorySizes.parse(text) : Long.parseLong(text);

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.support.TimeLimit;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -48,7 +49,19 @@ final class AttemptLimit {
         return own != null ? own.exceeded() : null;
     }
 
-    private static @Nullable AttemptLimit of(Execution call) {
+    /// Stops the time of a function that has returned in another process.
+    synchronized void returned() {
+        returned = true;
+    }
+
+    /// Corrects where the function was at its limit, which another process reports only afterwards.
+    synchronized void wasAt(List<StackTraceElement> stack) {
+        if (exceeded != null) {
+            exceeded = Failure.TimedOut.atTimeLimit(limit.time(), stack);
+        }
+    }
+
+    static @Nullable AttemptLimit of(Execution call) {
         @Nullable Family members = call.familyOrNull();
         return members != null ? members.limit : null;
     }
@@ -66,7 +79,7 @@ final class AttemptLimit {
         Thread own = Objects.requireNonNull(call.thread());
         @Nullable Supplier<Optional<Thread>> worker = call.family().worker;
         Thread working = worker == null ? own : worker.get().orElse(own);
-        Failure failure = Failure.TimedOut.atTimeLimit(limit.time(), Frames.ofFunction(working.getStackTrace()));
+        Failure failure = Failure.TimedOut.atTimeLimit(limit.time(), Relay.stackOf(call, working));
         synchronized (this) {
             if (returned || call.isStopping()) {
                 return;

@@ -29,6 +29,8 @@ import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.security.Identity;
+import dev.hypha.spi.ProcessClass;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
@@ -326,6 +328,11 @@ abstract class Execution
     }
 
     @Override
+    public final @Nullable ProcessClass processClass() {
+        return function() instanceof ProcessFunction<?, ?> function ? function.owner() : null;
+    }
+
+    @Override
     public final boolean isChild() {
         return demands().ofTask() || parentHere() != null;
     }
@@ -438,11 +445,7 @@ abstract class Execution
 
     @Override
     public final <T> Optional<T> restored(Class<T> type) {
-        Class<?> declared = Checkpoint.type(function());
-        if (!type.equals(declared)) {
-            throw new IllegalArgumentException("HYP-CALL-011 " + function().name() + " declares checkpoints of "
-                    + declared.getName() + ", and was asked for a " + type.getName());
-        }
+        Checkpoint.requireType(function(), type);
         return Optional.ofNullable(kept()).map(checkpoint -> checkpoint.read(unit.values(), type));
     }
 

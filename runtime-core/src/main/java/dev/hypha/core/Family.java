@@ -38,6 +38,9 @@ final class Family {
     /// The thread to which the call has handed its work, if it has.
     volatile @Nullable Supplier<Optional<Thread>> worker;
 
+    /// Where the function was last seen, if it runs in another process.
+    volatile @Nullable List<StackTraceElement> relayedStack;
+
     /// Set when the function of a call with a time limit begins.
     volatile @Nullable AttemptLimit limit;
 

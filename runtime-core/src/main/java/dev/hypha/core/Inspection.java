@@ -397,7 +397,7 @@ public final class Inspection {
         if (thread == null) {
             return Optional.of(new TaskStack(TaskInfo.of(execution), "", List.of()));
         }
-        List<String> frames = Frames.ofFunction(thread.getStackTrace()).stream()
+        List<String> frames = Relay.stackOf(execution, thread).stream()
                 .map(StackTraceElement::toString)
                 .toList();
         if (execution.hasEnded()) {

@@ -4,19 +4,22 @@ import dev.hypha.Failure;
 import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.callee.CallRefusedException;
+import dev.hypha.core.internal.callee.FunctionFrames;
 import dev.hypha.core.internal.callee.PooledThread;
+import dev.hypha.core.internal.callee.Stages;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.core.internal.inspection.CallRecorder;
 import dev.hypha.core.internal.inspection.ExecutionObserver;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the function of an [Execution] on this or a pooled thread, and hands its outcome to the [Endings].
 final class Invocation {
+
+    static final FunctionFrames FRAMES = new FunctionFrames(Invocation.class);
 
     /// Wraps the throwable of a function, so that it can be returned like a result.
     private record Thrown(Throwable thrown) {}
@@ -90,7 +93,8 @@ final class Invocation {
     private static String endWith(Execution call, Throwable thrown) {
         // First, because a throwable's methods may block: until the call has ended, it can be abandoned.
         Failure failure = failureOf(call, thrown);
-        if (failure instanceof Failure.Threw threw && FullHeap.isCauseOf(threw.thrown())) {
+        boolean isOfThisJvm = !(thrown instanceof CallRefusedException);
+        if (isOfThisJvm && failure instanceof Failure.Threw threw && FullHeap.isCauseOf(threw.thrown())) {
             call.node.executions().processors().heapWasFull(call);
             failure = call.wasCrowded ? CrowdedHeap.mark(threw) : threw;
         }
@@ -106,7 +110,7 @@ final class Invocation {
             return refused.failure();
         }
         return new Failure.Threw(
-                ThrowableData.encoded(Frames.trimmed(thrown), call.values())
+                ThrowableData.encoded(FRAMES.trimmed(thrown), call.values())
                         .withHop(call.node(), call.attempt(), call.id()),
                 call.node());
     }
@@ -167,7 +171,9 @@ final class Invocation {
         FunctionDescriptor<?, ?> function = call.function();
         @Nullable Object bound = call.unit.functions().receiverOf(function);
         @Nullable FunctionInterceptor interceptor = call.unit.functions().interceptor();
-        AttemptLimit.start(call);
+        if (!(function instanceof ProcessFunction)) { // whose time begins when its child is ready
+            AttemptLimit.start(call);
+        }
         Sampling.entersFunction(call);
         return interceptor == null
                 ? invokeOn(function, bound, arguments)
@@ -180,19 +186,6 @@ final class Invocation {
         @SuppressWarnings("unchecked") // the arguments were made by or for this descriptor
         FunctionDescriptor<Object, ?> typed = (FunctionDescriptor<Object, ?>) function;
         @Nullable Object value = typed.invoke(arguments, receiver);
-        return function.traits().awaited() ? awaited(function, value) : value;
-    }
-
-    private static @Nullable Object awaited(FunctionDescriptor<?, ?> function, @Nullable Object stage)
-            throws Throwable {
-        if (stage == null) {
-            throw new NullPointerException(function.name() + " returned null instead of a CompletionStage");
-        }
-        try {
-            return ((CompletionStage<?>) stage).toCompletableFuture().get();
-        } catch (ExecutionException e) {
-            @Nullable Throwable cause = e.getCause();
-            throw cause == null ? e : cause;
-        }
+        return function.traits().awaited() ? Stages.await(function, value) : value;
     }
 }

@@ -4,6 +4,7 @@ import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.Placement;
 import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.core.internal.bridge.RelayedCall;
 import dev.hypha.core.internal.bridge.StoredRun;
 import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.code.BoundFunctions;
@@ -17,6 +18,7 @@ import dev.hypha.spi.TraceContext;
 import dev.hypha.spi.ValueCodec;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,11 @@ final class LibraryCallHost implements CallHost {
         return Execution.currentOrNull() instanceof LocalExecution here && here.spawned() instanceof HostedCall<?> call
                 ? Optional.of(call.run())
                 : Optional.empty();
+    }
+
+    @Override
+    public RelayedCall relay() {
+        return new Relay(Objects.requireNonNull(Execution.currentOrNull(), "a call runs on this thread"));
     }
 
     @Override

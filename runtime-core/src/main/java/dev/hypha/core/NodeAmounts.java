@@ -1,11 +1,16 @@
 package dev.hypha.core;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.hypha.NodeInfo;
 import dev.hypha.NodeLabels;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.internal.NodeLog;
+import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The processors and the memory that a node has for calls. They travel as labels, so that callers know them from the
 /// handshake on. Only placement sees these labels, because programs rely on finding just those that they have set.
@@ -16,12 +21,33 @@ final class NodeAmounts {
             NeedResources.PROCESSORS,
             (long) Runtime.getRuntime().availableProcessors(),
             NeedResources.MEMORY,
-            Runtime.getRuntime().maxMemory() / 4 * 3);
+            Runtime.getRuntime().maxMemory() / 4 * 3,
+            NeedResources.PROCESS_MEMORY,
+            processMemory());
 
     private static final List<String> LABELS =
             FOUND.keySet().stream().map(NodeLabels::resource).toList();
 
     private NodeAmounts() {}
+
+    /// What the machine or the container has beside this JVM, by the division of the launcher: 192 MB and a tenth for
+    /// the JVM itself, the heap, and two thirds of that for buffers.
+    private static long processMemory() {
+        @Nullable String given = System.getProperty(NeedResources.PROCESS_MEMORY);
+        if (given != null) {
+            try {
+                return given.equals("0") ? 0 : MemorySizes.parse(given);
+            } catch (IllegalArgumentException e) {
+                NodeLog.of(NodeAmounts.class)
+                        .warn("HYP-CONF-002 -D{} is ignored: it {}", NeedResources.PROCESS_MEMORY, e.getMessage());
+            }
+        }
+        long total = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize()
+                : 0;
+        return Math.max(
+                0, total - (192 << 20) - total / 10 - Runtime.getRuntime().maxMemory() / 3 * 5);
+    }
 
     /// Adds the amounts of this JVM to the resources of a node, unless they are set.
     static Map<String, Long> addedTo(Map<String, Long> configured) {

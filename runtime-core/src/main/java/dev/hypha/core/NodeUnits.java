@@ -37,6 +37,7 @@ final class NodeUnits implements UnitHost {
     private final Unit classPath;
     private final Map<Class<?>, Object> bindings;
     private final Map<String, Unit> installed = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> settingsByVersion = new ConcurrentHashMap<>();
     private final UnitOffers offers = new UnitOffers(true);
     private volatile Consumer<String> load = _ -> {};
     private volatile Map<String, String> settings = Map.of();
@@ -53,6 +54,11 @@ final class NodeUnits implements UnitHost {
 
     void settings(Map<String, String> ofSetups) {
         settings = Map.copyOf(ofSetups);
+    }
+
+    /// The settings that the setups of a unit have seen.
+    Map<String, String> settingsOf(Unit unit) {
+        return settingsByVersion.getOrDefault(unit.version(), settings);
     }
 
     /// The unit whose code makes the calls of a function.
@@ -186,7 +192,11 @@ final class NodeUnits implements UnitHost {
         Map<String, String> all = new HashMap<>(deployed);
         all.putAll(settings);
         PreparedNode prepared = PreparedNode.ofUnit(version, setups, node.id().name(), all);
-        return new Setups(prepared.bindings(), prepared::close);
+        settingsByVersion.put(version, Map.copyOf(all));
+        return new Setups(prepared.bindings(), () -> {
+            settingsByVersion.remove(version);
+            prepared.close();
+        });
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessClass;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import java.time.Duration;
@@ -390,7 +391,8 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
 
     @Override
     public Demands demands() {
-        return options.demands();
+        @Nullable ProcessClass owner = processClass();
+        return owner == null ? options.demands() : options.demands().withChildOf(owner);
     }
 
     @Override

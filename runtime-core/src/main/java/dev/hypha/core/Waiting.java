@@ -94,7 +94,7 @@ final class Waiting {
             return "";
         }
         return ", of which "
-                + (resource.equals(NeedResources.MEMORY) ? MemorySizes.text(amount) : Long.toString(amount))
+                + (NeedResources.isMemory(resource) ? MemorySizes.text(amount) : Long.toString(amount))
                 + " are free";
     }
 

@@ -5,11 +5,8 @@ import dev.hypha.SharedValueException;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.ValueCodec;
-import dev.hypha.spi.WireReader;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +54,15 @@ public final class LoadedValues {
             return (T) (found instanceof MappedFile file ? file.get(calls) : found);
         } catch (IOException e) {
             throw removed(ValueKey.parse(shared.key()), e);
+        }
+    }
+
+    Path fileOf(Shared<?> shared) {
+        ValueKey key = ValueKey.parse(shared.key());
+        try {
+            return files.path(key.digest());
+        } catch (IOException e) {
+            throw removed(key, e);
         }
     }
 
@@ -136,24 +142,17 @@ public final class LoadedValues {
         }
     }
 
-    private static SharedValueException removed(ValueKey key, IOException cause) {
+    static SharedValueException removed(ValueKey key, IOException cause) {
         return new SharedValueException("HYP-SHARE-001 " + key + " was removed as soon as it had arrived ("
                 + FileTrouble.of(cause) + "); keep its share open, or raise blobs.disk-bytes");
     }
 
     private Object read(Lease lease, ValueCodec codec) throws IOException {
         Path file = files.path(lease.key.digest());
-        Object value = lease.key.isFile() ? lease.map(file) : decode(file, codec);
+        Object value = lease.key.isFile() ? lease.map(file) : ValueFiles.decode(file, codec);
         lease.values.put(codec, new SoftReference<>(value));
         lease.values.keySet().retainAll(codecs); // its unit may have gone meanwhile
         loads.increment();
         return value;
-    }
-
-    private static Object decode(Path file, ValueCodec codec) throws IOException {
-        WireReader in = new WireReader(codec, ByteBuffer.wrap(Files.readAllBytes(file)));
-        @Nullable Object value = in.readValue();
-        in.expectEnd();
-        return Objects.requireNonNull(Unmodifiable.of(value));
     }
 }

@@ -30,7 +30,7 @@ final class MappedFile {
 
     private @Nullable Mapping forOthers;
 
-    private record Mapping(Arena arena, MemorySegment segment) {
+    record Mapping(Arena arena, MemorySegment segment) {
         static Mapping of(Path file, Arena arena) throws IOException {
             try (FileChannel channel = FileChannel.open(file)) {
                 return new Mapping(arena, channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena));

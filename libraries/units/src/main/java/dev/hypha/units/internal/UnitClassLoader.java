@@ -1,6 +1,7 @@
 package dev.hypha.units.internal;
 
 import dev.hypha.core.internal.bridge.UnitLoader;
+import dev.hypha.spi.internal.CopyableLoader;
 import dev.hypha.spi.internal.SharedApi;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Loads the classes of a Java unit: those of the JDK, the API that it shares with Hypha, and its own jars.
-final class UnitClassLoader extends UnitLoader {
+final class UnitClassLoader extends UnitLoader implements CopyableLoader {
     static {
         registerAsParallelCapable();
     }
@@ -33,6 +34,11 @@ final class UnitClassLoader extends UnitLoader {
             }
         }
         return super.loadClass(name, resolve);
+    }
+
+    @Override
+    public String setting() {
+        return getName();
     }
 
     boolean hasLoaded(String name) {

@@ -45,6 +45,9 @@ public interface CallHost {
     /// The run whose function this thread executes.
     Optional<StoredRun> currentRun();
 
+    /// The call that this thread executes, whose function is a [dev.hypha.spi.ProcessFunction].
+    RelayedCall relay();
+
     /// Whether the rules of `docs/semantics.md` give a call another attempt after its function threw.
     ///
     /// @param made the number of attempts so far

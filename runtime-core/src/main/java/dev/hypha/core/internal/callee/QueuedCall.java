@@ -1,6 +1,8 @@
 package dev.hypha.core.internal.callee;
 
 import dev.hypha.core.internal.frames.Demands;
+import dev.hypha.spi.ProcessClass;
+import org.jspecify.annotations.Nullable;
 
 /// What the queues of a node know of a call.
 public interface QueuedCall {
@@ -14,6 +16,11 @@ public interface QueuedCall {
     /// The demands of the call on this node.
     default Demands demands() {
         return Demands.NONE;
+    }
+
+    /// The class in whose child processes it runs, or null.
+    default @Nullable ProcessClass processClass() {
+        return null;
     }
 
     /// Whether a running call has spawned it.

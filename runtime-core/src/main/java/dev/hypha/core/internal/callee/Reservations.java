@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 /// that is first in all of its queues can receive anything: no operation looks at the calls behind it. A call receives
 /// its resources before its slot at the [Gate].
 ///
-/// The declared needs of calls are resources too ([NeedResources]), with three differences:
+/// The declared needs of calls are resources too ([NeedResources]), with these differences:
 /// - Processors are only compared with the total, because the scheduler hands them out.
 /// - The limit of a function exists only while calls hold it or wait for it. A call passes it before it queues for
 ///   anything else, so that the backlog of a limited function does not keep others from free memory.
 /// - Children stand before other calls of their priority. Otherwise a small child would wait behind the next large
 ///   parent of a batch, which waits for the memory of that child's parent.
+/// - The memory of a child process stays with its class for a while: see [ProcessTurns].
 ///
 /// @param <C> the type that represents calls
 public final class Reservations<C extends QueuedCall> {
@@ -44,6 +45,7 @@ public final class Reservations<C extends QueuedCall> {
     private final Consumer<C> granting;
 
     private final Map<C, Ticket<C>> waiting = new LinkedHashMap<>();
+    private final ProcessTurns<C> turns = new ProcessTurns<>();
     private long arrivals;
     private long examined;
 
@@ -180,9 +182,34 @@ public final class Reservations<C extends QueuedCall> {
         synchronized (this) {
             held.forEach((name, amount) -> resource(name).giveBack(holder, amount));
             holder.resourcesChanged(false);
-            granted = grant(held.keySet());
+            granted = passOn(holder, held.keySet());
         }
         granted.forEach(granting);
+    }
+
+    /// Grants what a call has given back, first to the call that can take over its child process.
+    private List<C> passOn(C holder, Set<String> freed) {
+        @Nullable C heir = turns.pass(holder, this::mayTakeOver, System.nanoTime());
+        if (heir == null) {
+            return grant(freed);
+        }
+        List<C> granted = new ArrayList<>();
+        Set<String> changed = new LinkedHashSet<>(freed);
+        serve(Objects.requireNonNull(waiting.get(heir)), granted, changed);
+        granted.addAll(grant(changed));
+        return granted;
+    }
+
+    private boolean mayTakeOver(C call) {
+        Ticket<C> ticket = Objects.requireNonNull(waiting.get(call));
+        return isFree(ticket)
+                && ticket.wanted.keySet().stream()
+                        .allMatch(name -> resource(name).queue.first().priority == ticket.priority);
+    }
+
+    private boolean isFree(Ticket<C> ticket) {
+        return ticket.wanted.entrySet().stream()
+                .allMatch(each -> resource(each.getKey()).hasFree(each.getValue()));
     }
 
     /// Removes a waiting call.
@@ -256,8 +283,7 @@ public final class Reservations<C extends QueuedCall> {
         synchronized (this) {
             Set<String> changed = new LinkedHashSet<>(Set.of(name));
             for (Ticket<C> ticket : List.copyOf(resource(name).queue)) {
-                if (ticket.wanted.entrySet().stream()
-                        .allMatch(each -> resource(each.getKey()).hasFree(each.getValue()))) {
+                if (isFree(ticket)) {
                     serve(ticket, granted, changed);
                 }
             }
@@ -287,11 +313,15 @@ public final class Reservations<C extends QueuedCall> {
 
     private void enqueue(Ticket<C> ticket) {
         waiting.put(ticket.execution, ticket);
+        if (ticket.wanted.containsKey(NeedResources.PROCESS_MEMORY)) {
+            turns.waits(ticket.execution);
+        }
         ticket.wanted.keySet().forEach(name -> resource(name).queue.add(ticket));
     }
 
     private void dequeue(Ticket<C> ticket) {
         waiting.remove(ticket.execution);
+        turns.stopsWaiting(ticket.execution);
         ticket.wanted.keySet().forEach(name -> resource(name).queue.remove(ticket));
         ticket.execution.state().leave(Wait.RESOURCES);
     }

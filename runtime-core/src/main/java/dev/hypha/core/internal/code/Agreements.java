@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Agrees with each peer on the records that cross their connection in a fixed form. Thread safe.
 public final class Agreements {
@@ -35,6 +36,13 @@ public final class Agreements {
                 && !own.ids().isEmpty()) {
             connection.send(own);
         }
+    }
+
+    /// Returns the codec for the values of a unit that go to a process with the same classes.
+    public ValueCodec forSameClasses(Unit unit) {
+        return (unit.isClassPath() ? plain : unit.values()) instanceof ForyCodec fory
+                ? fory.agreedWith(Set.copyOf(fory.fixedForms()))
+                : unit.values();
     }
 
     /// Returns the codec for the arguments and results that go to the sender of a frame.

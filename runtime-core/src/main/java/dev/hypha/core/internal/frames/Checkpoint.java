@@ -52,6 +52,14 @@ public final class Checkpoint {
         return type.cast(state);
     }
 
+    /// Refuses any other class than that of a function's checkpoints.
+    public static void requireType(FunctionDescriptor<?, ?> function, Class<?> asked) {
+        if (!asked.equals(type(function))) {
+            throw new IllegalArgumentException("HYP-CALL-011 " + function.name() + " declares checkpoints of "
+                    + type(function).getName() + ", and was asked for a " + asked.getName());
+        }
+    }
+
     /// The class of a function's checkpoints.
     public static Class<?> type(FunctionDescriptor<?, ?> function) {
         @Nullable Class<?> type = function.checkpointType();

@@ -4,6 +4,7 @@ import dev.hypha.Placement;
 import dev.hypha.Taint;
 import dev.hypha.Toleration;
 import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
@@ -55,6 +56,17 @@ public record Demands(Map<String, Long> resources, boolean rejecting, List<Toler
                         placement.rejecting(),
                         placement.rules().tolerations())
                 : NONE;
+    }
+
+    /// These demands with what a child process takes. A caller with another jar of the application may not know that.
+    public Demands withChildOf(ProcessClass owner) {
+        if (resources.getOrDefault(NeedResources.PROCESS_MEMORY, 0L) == owner.memoryBytes()) {
+            return this;
+        }
+        Map<String, Long> all = new TreeMap<>(resources);
+        all.putIfAbsent(NeedResources.PROCESSORS, 1L);
+        all.put(NeedResources.PROCESS_MEMORY, owner.memoryBytes());
+        return new Demands(all, rejecting, tolerations, ofTask);
     }
 
     /// Writes resources and tolerations. [#rejecting] is one of the flags before them.

@@ -304,7 +304,7 @@ public final class OutcomeFrame {
         return new ThrowableData(type, message, frames, cause, suppressed);
     }
 
-    private static void writeStack(List<StackTraceElement> frames, WireWriter out) {
+    public static void writeStack(List<StackTraceElement> frames, WireWriter out) {
         out.writeVarInt(frames.size());
         for (StackTraceElement frame : frames) {
             out.writeString(frame.getClassName());
@@ -314,7 +314,7 @@ public final class OutcomeFrame {
         }
     }
 
-    private static List<StackTraceElement> readStack(WireReader in) {
+    public static List<StackTraceElement> readStack(WireReader in) {
         int count = in.readVarInt();
         if (count < 0 || count > in.remaining()) {
             throw new WireException("HYP-WIRE-001 a stack of " + Integer.toUnsignedString(count) + " frames");

@@ -7,6 +7,7 @@ import dev.hypha.durable.internal.store.Claim;
 import dev.hypha.durable.internal.store.Claims;
 import dev.hypha.durable.internal.store.DurableStore;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessFunction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,6 +62,7 @@ final class Claimer {
         final CallKind kind;
         final Placement placement;
         final ClaimPause pause = new ClaimPause();
+        final ProcessTurn processTurn = new ProcessTurn();
         long lastTurn;
 
         Queue(CallKind kind) {
@@ -226,7 +228,9 @@ final class Claimer {
 
     /// @param slots those that are taken for the calls
     private int claimFrom(DurableStore store, long lease, Source source, int slots) {
-        source.queue.lastTurn = ++turns;
+        if (!(source.code.function instanceof ProcessFunction && source.queue.processTurn.goesOn(System.nanoTime()))) {
+            source.queue.lastTurn = ++turns;
+        }
         int started = 0;
         try {
             for (Claim claim : store.claims()

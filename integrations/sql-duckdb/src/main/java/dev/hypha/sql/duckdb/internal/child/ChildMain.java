@@ -1,7 +1,7 @@
 package dev.hypha.sql.duckdb.internal.child;
 
+import dev.hypha.core.internal.children.ParentWatch;
 import dev.hypha.spi.internal.BackgroundLoop;
-import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
 import dev.hypha.sql.internal.Values;
@@ -10,7 +10,6 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,13 +27,13 @@ public final class ChildMain {
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private final BlockingQueue<Frame> requests = new LinkedBlockingQueue<>();
-    private final Path folder;
+    private final ParentWatch parent;
     private final long diskBytes;
     private final Database database;
     private volatile boolean serving;
 
     private ChildMain(Path folder, long memoryBytes, long diskBytes) {
-        this.folder = folder;
+        this.parent = new ParentWatch(folder);
         this.diskBytes = diskBytes;
         this.database = new Database(folder.resolve("query").resolve("spill"), memoryBytes, diskBytes, this::send);
     }
@@ -46,8 +45,8 @@ public final class ChildMain {
         System.setOut(System.err); // the standard output has only frames
         ChildMain child =
                 new ChildMain(Path.of(arguments[0]), Long.parseLong(arguments[1]), Long.parseLong(arguments[2]));
-        Thread.ofPlatform().daemon().start(child::receive);
-        volunteerForOomKiller();
+        DataInputStream in = new DataInputStream(System.in);
+        child.parent.start(() -> child.requests.add(Frames.read(in)));
         child.database.reset();
         new BackgroundLoop(Thread.ofPlatform().daemon().name("progress"), child::reportProgress)
                 .startAfter(PROGRESS_PERIOD);
@@ -57,35 +56,6 @@ public final class ChildMain {
             child.serve(request);
             child.serving = false;
         }
-    }
-
-    private static void volunteerForOomKiller() {
-        try {
-            Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
-        } catch (IOException e) {
-            // Only Linux has it, and the parent watches the memory in any case.
-        }
-    }
-
-    private void receive() {
-        try {
-            DataInputStream in = new DataInputStream(System.in);
-            while (true) {
-                requests.add(Frames.read(in));
-            }
-        } catch (IOException e) {
-            end();
-        }
-    }
-
-    /// Halts, because a query may run on in native code that nothing interrupts.
-    private void end() {
-        try {
-            NodeFolder.deleteTree(folder);
-        } catch (IOException e) {
-            // The next parent deletes what is left.
-        }
-        Runtime.getRuntime().halt(0);
     }
 
     private Duration reportProgress() {
@@ -153,7 +123,7 @@ public final class ChildMain {
         try {
             Frames.write(out, kind, parts);
         } catch (IOException e) {
-            end();
+            parent.halt();
         }
     }
 }

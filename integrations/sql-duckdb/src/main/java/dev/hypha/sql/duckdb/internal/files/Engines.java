@@ -5,20 +5,15 @@ import dev.hypha.NodeId;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 import dev.hypha.core.internal.bridge.NodeBridge;
-import dev.hypha.spi.internal.NodeFolder;
-import dev.hypha.sql.duckdb.internal.process.ChildPool;
+import dev.hypha.core.internal.children.ChildFolders;
+import dev.hypha.sql.duckdb.internal.process.Sessions;
 import dev.hypha.sql.internal.SqlLibrary;
 import dev.hypha.sql.internal.SqlSettings;
 import dev.hypha.transport.PeerInfo;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /// What a process has for queries: its children, its tables of files, and their folder. Nothing of it exists before the
 /// first query. Thread safe.
@@ -26,12 +21,12 @@ public final class Engines implements NodeService {
     private final SqlSettings settings;
 
     /// A query holds its child while it waits for other nodes. With one pool, two nodes could wait for each other.
-    private final ChildPool forQueries;
+    private final Sessions forQueries;
 
-    private final ChildPool forFragments;
-    private final LocalTables tables = new LocalTables(this::folder);
-    private final WaitingParts parts = new WaitingParts(this::folder);
-    private @Nullable NodeFolder folder;
+    private final Sessions forFragments;
+    private final LocalTables tables;
+    private final WaitingParts parts;
+    private final ChildFolders folder;
     private volatile Optional<KnownHolders> holders = Optional.empty();
 
     /// Starts the service of each node.
@@ -49,17 +44,20 @@ public final class Engines implements NodeService {
             NodeBridge node = NodeBridge.of(services.runtime());
             Engines engines = new Engines(SqlSettings.of(node.settings()));
             engines.holders = Optional.of(new KnownHolders(node, engines.settings));
-            node.metrics().provide(SqlLibrary.QUERIES.name(), () -> engines.sum(ChildPool::lent));
-            node.metrics().provide(SqlLibrary.PROCESSES.name(), () -> engines.sum(ChildPool::processes));
-            node.metrics().provide(SqlLibrary.KILLED.name(), () -> engines.sum(ChildPool::killed));
+            node.metrics().provide(SqlLibrary.QUERIES.name(), () -> engines.sum(Sessions::lent));
+            node.metrics().provide(SqlLibrary.PROCESSES.name(), () -> engines.sum(Sessions::processes));
+            node.metrics().provide(SqlLibrary.KILLED.name(), () -> engines.sum(Sessions::killed));
             return engines;
         }
     }
 
     public Engines(SqlSettings settings) {
         this.settings = settings;
-        this.forQueries = new ChildPool(settings, this::folder);
-        this.forFragments = new ChildPool(settings, this::folder);
+        this.folder = new ChildFolders(settings.folder(), "hypha-sql-");
+        this.tables = new LocalTables(folder::path);
+        this.parts = new WaitingParts(folder::path);
+        this.forQueries = new Sessions(settings, folder::path);
+        this.forFragments = new Sessions(settings, folder::path);
     }
 
     /// Returns those of a runtime's node.
@@ -67,31 +65,19 @@ public final class Engines implements NodeService {
         return NodeBridge.of(runtime).service(SqlLibrary.SECTION, Engines.class);
     }
 
-    private long sum(ToLongFunction<ChildPool> number) {
+    private long sum(ToLongFunction<Sessions> number) {
         return number.applyAsLong(forQueries) + number.applyAsLong(forFragments);
-    }
-
-    private synchronized Path folder() {
-        try {
-            if (folder == null) {
-                folder = NodeFolder.create(
-                        Files.createDirectories(settings.folder()).toRealPath(), "hypha-sql-");
-            }
-            return folder.path();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     public SqlSettings settings() {
         return settings;
     }
 
-    public ChildPool forQueries() {
+    public Sessions forQueries() {
         return forQueries;
     }
 
-    ChildPool forFragments() {
+    Sessions forFragments() {
         return forFragments;
     }
 
@@ -140,10 +126,6 @@ public final class Engines implements NodeService {
     public void stop() {
         forQueries.close();
         forFragments.close();
-        synchronized (this) {
-            if (folder != null) {
-                folder.close();
-            }
-        }
+        folder.close();
     }
 }

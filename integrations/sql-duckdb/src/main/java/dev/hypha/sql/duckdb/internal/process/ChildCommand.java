@@ -1,5 +1,6 @@
 package dev.hypha.sql.duckdb.internal.process;
 
+import dev.hypha.core.internal.children.ParentWatch;
 import dev.hypha.sql.internal.SqlSettings;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -32,6 +33,7 @@ final class ChildCommand {
             "dev.hypha.sql.SqlException",
             "dev.hypha.text.TextRows",
             "dev.hypha.Call",
+            ParentWatch.class.getName(),
             "com.fasterxml.jackson.core.JsonFactory",
             "com.fasterxml.jackson.databind.JsonNode",
             "com.fasterxml.jackson.annotation.JsonValue",

@@ -34,19 +34,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A child with a new database, lent to one query. While it waits for the child, it watches the deadline and the
-/// budgets. Not thread safe.
+/// disk. Not thread safe.
 ///
 /// A child that is still working when its session closes is killed. DuckDB could be asked to stop, but some of its
 /// functions run on for seconds.
 public final class Session implements AutoCloseable {
+    private static final Duration LOOK_PERIOD = Duration.ofMillis(20);
     private static final long DISK_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final ChildPool pool;
-    private final ChildProcess child;
+    private final Sessions pool;
+    private final EngineProcess child;
     private final SqlSettings settings;
     private final Deadline deadline;
     private final Consumer<Progress> progress;
-    private long memoryCheckedNanos = System.nanoTime();
+
     private long diskCheckedNanos = System.nanoTime();
     private boolean working;
     private Progress latest = Progress.NONE;
@@ -60,7 +61,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    Session(ChildPool pool, ChildProcess child, SqlSettings settings, Deadline deadline, Consumer<Progress> progress) {
+    Session(Sessions pool, EngineProcess child, SqlSettings settings, Deadline deadline, Consumer<Progress> progress) {
         this.pool = pool;
         this.child = child;
         this.settings = settings;
@@ -213,22 +214,17 @@ public final class Session implements AutoCloseable {
     private Frame next() throws InterruptedException {
         while (true) {
             Duration unusedTime = deadline.remaining();
-            checkBudgets();
-            Optional<Frame> frame = child.receive(ResidentMemory.PERIOD);
+            checkDisk();
+            Optional<Frame> frame = child.receive(LOOK_PERIOD);
             if (frame.isPresent()) {
                 return frame.get();
             }
         }
     }
 
-    private void checkBudgets() throws InterruptedException {
+    private void checkDisk() {
         long now = System.nanoTime();
-        if (now - memoryCheckedNanos >= ResidentMemory.PERIOD.toNanos()) {
-            memoryCheckedNanos = now;
-            if (child.residentBytes() > settings.memoryBytes()) {
-                throw Budget.MEMORY.exceeded(settings.memoryBytes());
-            }
-        }
+
         if (now - diskCheckedNanos >= DISK_PERIOD_NANOS) {
             diskCheckedNanos = now;
             requireDisk(0);
@@ -251,7 +247,7 @@ public final class Session implements AutoCloseable {
         boolean usable = false;
         try {
             // What an allocator keeps would count against the next query.
-            if (!working && child.residentBytes() < settings.memoryBytes() / 4 * 3) {
+            if (!working && child.measure() < settings.memoryBytes() / 4 * 3) {
                 NodeFolder.deleteTree(folder());
                 Files.createDirectory(folder());
                 child.send(Kind.RESET, List.of());

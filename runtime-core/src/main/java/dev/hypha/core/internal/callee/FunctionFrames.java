@@ -1,18 +1,17 @@
-package dev.hypha.core;
+package dev.hypha.core.internal.callee;
 
 import dev.hypha.ThrowableData;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Removes the runtime's own frames from the stack of a function, so that a trace shows only the application.
-final class Frames {
-    private static final String HERE = Invocation.class.getName();
-
-    private Frames() {}
+///
+/// @param invoker the class that calls functions
+public record FunctionFrames(Class<?> invoker) {
 
     /// Removes the frames of the runtime from a throwable and its causes: the call of the function, and all
     /// frames outside it. Returns the throwable.
-    static Throwable trimmed(Throwable thrown) {
+    public Throwable trimmed(Throwable thrown) {
         try {
             Throwable each = thrown;
             for (int depth = 0; each != null && depth < ThrowableData.CAUSE_DEPTH_MAX; depth++) {
@@ -25,7 +24,7 @@ final class Frames {
         return thrown;
     }
 
-    private static void trim(Throwable thrown) {
+    private void trim(Throwable thrown) {
         StackTraceElement[] frames = thrown.getStackTrace();
         List<StackTraceElement> kept = ofFunction(frames);
         if (kept.size() < frames.length) {
@@ -34,10 +33,10 @@ final class Frames {
     }
 
     /// The frames up to the call of the function, or all of them if there is none.
-    static List<StackTraceElement> ofFunction(StackTraceElement[] frames) {
+    public List<StackTraceElement> ofFunction(StackTraceElement[] frames) {
         int end = frames.length;
         for (int i = 0; i < frames.length; i++) {
-            if (frames[i].getClassName().equals(HERE)) {
+            if (frames[i].getClassName().equals(invoker.getName())) {
                 end = i;
                 break;
             }
@@ -50,6 +49,6 @@ final class Frames {
     }
 
     private static boolean isGenerated(StackTraceElement frame) {
-        return frame.getClassName().contains("Calls$") && frame.getMethodName().equals("invoke");
+        return frame.getClassName().contains("Calls$") && frame.getMethodName().matches("invoke(Here)?");
     }
 }

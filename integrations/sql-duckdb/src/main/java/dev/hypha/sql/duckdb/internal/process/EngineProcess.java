@@ -2,9 +2,11 @@ package dev.hypha.sql.duckdb.internal.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.core.internal.children.ChildProcess;
+import dev.hypha.core.internal.children.Dismissal;
 import dev.hypha.spi.internal.NativeLibraries;
-import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.sql.SqlException;
+import dev.hypha.sql.duckdb.internal.child.Budget;
 import dev.hypha.sql.duckdb.internal.child.Frames;
 import dev.hypha.sql.duckdb.internal.child.Frames.Frame;
 import dev.hypha.sql.duckdb.internal.child.Frames.Kind;
@@ -22,32 +24,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One child with its folder. One thread at a time sends and receives; any may kill it.
-final class ChildProcess {
+/// A child with DuckDB. One thread at a time sends and receives; any may kill it.
+final class EngineProcess extends ChildProcess {
     /// Of a JVM with `ExitOnOutOfMemoryError`.
     private static final int OUT_OF_HEAP = 3;
-
-    private final Process process;
-    private final Path folder;
 
     /// Holds few frames, so that a slow receiver slows the child.
     private final BlockingQueue<Frame> frames = new ArrayBlockingQueue<>(2);
 
     private final Thread reader;
 
-    ChildProcess(ChildCommand command, Path parent) throws IOException {
-        folder = Files.createTempDirectory(parent, "engine");
-        Files.createDirectory(queryFolder());
-        process = command.in(folder)
-                .redirectError(folder.resolve("errors").toFile())
-                .start();
+    EngineProcess(ChildCommand command, Path folder, long memoryBytes) throws IOException {
+        Files.createDirectory(folder.resolve("query"));
+        super(
+                command.in(folder)
+                        .redirectError(folder.resolve("errors").toFile())
+                        .start(),
+                folder,
+                memoryBytes);
         // A read of a pipe cannot be interrupted, and would hold the carrier of a virtual thread.
-        reader = Thread.ofPlatform().daemon().name("hypha-sql-" + process.pid()).unstarted(this::read);
+        reader = Thread.ofPlatform()
+                .daemon()
+                .name("hypha-sql-" + process().pid())
+                .unstarted(this::read);
         reader.start();
     }
 
     private void read() {
-        try (DataInputStream in = new DataInputStream(process.getInputStream())) {
+        try (DataInputStream in = new DataInputStream(process().getInputStream())) {
             while (true) {
                 frames.put(Frames.read(in));
             }
@@ -58,14 +62,14 @@ final class ChildProcess {
 
     /// The files of the current query, which may be deleted after it.
     Path queryFolder() {
-        return folder.resolve("query");
+        return folder().resolve("query");
     }
 
     void send(Kind kind, List<? extends @Nullable Object> parts) throws InterruptedException {
         try {
-            Frames.write(process.getOutputStream(), kind, parts);
+            Frames.write(process().getOutputStream(), kind, parts);
         } catch (IOException e) {
-            throw ended();
+            throw failure();
         }
     }
 
@@ -76,48 +80,41 @@ final class ChildProcess {
         boolean hadEnded = !reader.isAlive();
         @Nullable Frame frame = frames.poll(time.toNanos(), TimeUnit.NANOSECONDS);
         if (frame == null && hadEnded) {
-            throw ended();
+            throw failure();
         }
         return Optional.ofNullable(frame);
     }
 
-    private SqlException ended() throws InterruptedException {
-        if (process.waitFor(Duration.ofSeconds(1)) && process.exitValue() == OUT_OF_HEAP) {
+    private SqlException failure() throws InterruptedException {
+        if (exceededMemory()) {
+            return Budget.MEMORY.exceeded(memoryBytes());
+        }
+        if (process().waitFor(Duration.ofSeconds(1)) && process().exitValue() == OUT_OF_HEAP) {
             return SqlException.Kind.TOO_LARGE.because(
                     "a value of the query needs more memory than its budget; select a part of it, or raise sql.memory-bytes");
         }
         String said;
-        try (InputStream errors = Files.newInputStream(folder.resolve("errors"))) {
+        try (InputStream errors = Files.newInputStream(folder().resolve("errors"))) {
             said = new String(errors.readNBytes(500), UTF_8).lines().limit(2).collect(Collectors.joining(" "));
         } catch (IOException e) {
             said = "";
         }
         if (said.matches(".*(UnsatisfiedLinkError|DuckDBNative|ExceptionInInitializerError).*")) {
             return SqlException.Kind.ENGINE.because(
-                    NativeLibraries.problem("DuckDB", folder, "sql.folder or -Djava.io.tmpdir", said));
+                    NativeLibraries.problem("DuckDB", folder(), "sql.folder or -Djava.io.tmpdir", said));
         }
-        return SqlException.Kind.ENGINE.because("the process " + process.pid() + " of the query has ended"
-                + (process.isAlive() ? "" : " with " + process.exitValue())
+        return SqlException.Kind.ENGINE.because("the process " + process().pid() + " of the query has ended"
+                + (process().isAlive() ? "" : " with " + process().exitValue())
                 + (said.isEmpty() ? "; the next query starts another" : ": " + said));
     }
 
-    boolean isAlive() {
-        return process.isAlive() && reader.isAlive();
+    @Override
+    public boolean isAlive() {
+        return super.isAlive() && reader.isAlive();
     }
 
-    long residentBytes() throws InterruptedException {
-        return ResidentMemory.of(process.pid());
-    }
-
-    /// Ends the process, and deletes its files.
-    void kill() {
-        process.destroyForcibly();
+    @Override
+    protected void ended(Dismissal why) {
         reader.interrupt();
-        process.onExit().join();
-        try {
-            NodeFolder.deleteTree(folder);
-        } catch (IOException e) {
-            // It goes with the folder of all children.
-        }
     }
 }

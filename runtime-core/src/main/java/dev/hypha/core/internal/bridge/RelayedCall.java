@@ -1,0 +1,48 @@
+package dev.hypha.core.internal.bridge;
+
+import dev.hypha.Failure;
+import dev.hypha.TaskContext;
+import dev.hypha.codec.CatalogueSet;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A running call whose function is in another process. Used by the thread of the call.
+public interface RelayedCall {
+    /// The code of the call, as that process needs it.
+    ///
+    /// @param unit with its version; empty for the class path
+    /// @param values writes what only a process with the same classes can read
+    /// @param settings those that setups see
+    record Code(String unit, CatalogueSet catalogues, ValueCodec values, Map<String, String> settings) {}
+
+    Code code();
+
+    TaskContext task();
+
+    /// How long the function may run, from [#begins] to [#returned].
+    Optional<Duration> timeLimit();
+
+    /// How long the call may take to stop before it is abandoned.
+    Duration cancelGrace();
+
+    void begins();
+
+    void returned();
+
+    /// Records where the function is, for operators and for the failure at its time limit.
+    void isAt(List<StackTraceElement> stack);
+
+    /// The encoded checkpoint of an earlier attempt.
+    Optional<ByteBuffer> restored();
+
+    /// Gives the caller the checkpoint that fills the rest of a message.
+    void keep(WireReader checkpoint);
+
+    /// Returns what the thread throws to end the call with a failure of the other process.
+    RuntimeException endWith(Failure failure);
+}

@@ -1,0 +1,21 @@
+package dev.hypha.core.internal.children;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/// Reads what Linux says about a process.
+final class ProcFiles {
+    private ProcFiles() {}
+
+    /// Returns nothing if the process has ended, and on other systems. An interrupt does not matter.
+    static String read(long pid, String file) {
+        try (InputStream in = new FileInputStream("/proc/" + pid + "/" + file)) {
+            return new String(in.readNBytes(4096), ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}
