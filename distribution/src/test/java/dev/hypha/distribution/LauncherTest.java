@@ -1,6 +1,7 @@
 package dev.hypha.distribution;
 
 import static dev.hypha.testkit.coordination.Eventually.await;
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -57,6 +58,26 @@ class LauncherTest {
         shell("chmod +x jdk/bin/java; echo 'JAVA_VERSION=\"25.0.1\"' >jdk/release; mkdir -p 'my hypha/lib';"
                 + " cp -R \"$1/bin\" 'my hypha'; cp -R \"$1/lib/launcher\" 'my hypha/lib';"
                 + " touch 'my hypha/lib/dev.hypha.cli-1.2-SNAPSHOT.jar'");
+    }
+
+    @Test
+    void aContainerLeavesMemoryForChildrenIfFunctionsHaveTheirOwnProcess() throws Exception {
+        String container = "export LIMIT=1073741824; ";
+        shell(
+                "mkdir 'my jars' classes; touch plain.jar 'classes/OcrCalls$InOwnProcess.class'; ls classes >'my jars/ocr.jar'");
+        assertHas(shell(container + "hypha node --class-path plain.jar"), "-Xmx438m");
+        for (String entry : List.of("my jars/ocr.jar", "my jars/*", "plain.jar:classes")) {
+            assertHas(
+                    shell(container + "hypha node --class-path '" + entry + "'"),
+                    "-Dhypha.process-memory=512m",
+                    "-Xmx130m",
+                    "DirectMemorySize=87m");
+        }
+        String given = container + "JDK_JAVA_OPTIONS=-Dhypha.process-memory=";
+        assertHas(shell(given + "0.25GB hypha node"), "-Xmx284m");
+        assertHas(shell(given + "0 hypha node --class-path classes"), "-Xmx438m");
+        assertHas(shell(given + "1g hypha node || true"), "lower it to 576MB");
+        assertHas(shell(given + "600 hypha node || true"), "was '600'");
     }
 
     @Test
