@@ -60,6 +60,7 @@
     <module>integrations/coordination-ratis</module>
     <module>libraries/units</module>
     <module>libraries/wasm</module>
+    <module>libraries/processes</module>
     <module>integrations/coordination-etcd</module>
     <module>integrations/coordination-redis</module>
     <module>integrations/observability-prometheus</module>
@@ -75,6 +76,7 @@
     <module>libraries/rollout-console</module>
     <module>libraries/durable-console</module>
     <module>libraries/units-console</module>
+    <module>libraries/processes-console</module>
     <module>libraries/ledger</module>
     <module>libraries/ledger-console</module>
     <module>integrations/sql-duckdb</module>
@@ -186,6 +188,7 @@
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <spring.version>7.1.0</spring.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
     <spring-batch.version>6.1.0</spring-batch.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <tpch.version>1.4</tpch.version>
@@ -599,6 +602,10 @@
               <group>
                 <title>Durable calls</title>
                 <packages>dev.hypha.durable</packages>
+              </group>
+              <group>
+                <title>Child processes</title>
+                <packages>dev.hypha.processes</packages>
               </group>
               <group>
                 <title>Shared values</title>

@@ -205,6 +205,11 @@
       <artifactId>storage-s3</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>processes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

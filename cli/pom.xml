@@ -175,6 +175,16 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
+      <artifactId>processes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
+      <artifactId>processes-console</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.hypha</groupId>
       <artifactId>ledger</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -16,7 +16,6 @@
   <description>A node that starts, reports and drains with a Spring Boot application</description>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
     <!-- Boot's version. The parent's would win over the import below. -->
     <micrometer.version>1.18.0</micrometer.version>
   </properties>

@@ -238,6 +238,16 @@
       </dependency>
       <dependency>
         <groupId>dev.hypha</groupId>
+        <artifactId>processes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
+        <artifactId>processes-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hypha</groupId>
         <artifactId>sql</artifactId>
         <version>${project.version}</version>
       </dependency>

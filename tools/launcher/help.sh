@@ -184,6 +184,8 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
   buckets     a stream from a bucket, against a download and the same job over files; needs weed on the PATH
   nexmark [NUMBER...]
               the queries 1 to 9 of NEXMark, against Flink
+  processes   functions with @OwnProcess, against a bare echo, a node's start and the same batch in the node
+  pdf         extracting text from PDFs in child JVMs, against Tika's ForkParser
   ledger      signed writes of four members, against bare Hiero
   kafka       a stream over a topic, against bare consumers
   stream      the cost of exactly once, of a frequent key and of RocksDB, on a billion events

@@ -136,6 +136,16 @@ const scenarios = {
     await inspect(page, "units-phone");
   },
 
+  async processes() {
+    await page.goto(address.href);
+    await open("Processes");
+    await page.getByRole("cell", { name: "idle", exact: true }).waitFor();
+    await see("it crashed with SIGSEGV");
+    await inspect(page, "processes");
+    await page.setViewportSize({ width: 375, height: 800 });
+    await inspect(page, "processes-phone");
+  },
+
   async sql() {
     const run = (query) => page.getByLabel("Query").fill(query).then(() => press("Run"));
     await page.goto(address.href);
@@ -252,7 +262,7 @@ const scenarios = {
     await press("Menu");
     await page.getByRole("navigation").waitFor();
     assert.deepEqual(await screensOf("Work"), ["Tasks", "Jobs", "Plans", "Durable calls"]);
-    assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Code and values", "Ledgers", "SQL", "Dev cluster", "Alerts", "Coordination"]);
+    assert.deepEqual(await screensOf("Cluster"), ["Nodes", "Code and values", "Processes", "Ledgers", "SQL", "Dev cluster", "Alerts", "Coordination"]);
     assert.equal(await page.getByRole("group", { name: "Data" }).count(), 0, "an empty group is not shown");
     await inspect(page, "menu");
     await press("Menu");

@@ -45,6 +45,7 @@ class BenchmarksTest {
             cluster.FanOut                                  | ratio
             cluster.ClusterGrowth                           | of a stop
             code.CodeSpeed                                  | a metered call
+            processes.ProcessSpeed                          | a batch of 20 ms calls
             """)
     void itsResultsAreRight(String command, String printed) throws Exception {
         check("dev.hypha.bench." + command, printed);

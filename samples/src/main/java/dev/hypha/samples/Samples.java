@@ -3,6 +3,7 @@ package dev.hypha.samples;
 import dev.hypha.samples.billing.BillingSample;
 import dev.hypha.samples.durable.DurableSample;
 import dev.hypha.samples.ledger.LedgerSample;
+import dev.hypha.samples.processes.ProcessesSample;
 import dev.hypha.samples.quickstart.Quickstart;
 import dev.hypha.samples.rollout.RolloutSample;
 import dev.hypha.samples.stream.Auctions;
@@ -27,6 +28,7 @@ public final class Samples {
             new Sample("durable", "orders in steps outlive a kill of every process", DurableSample::main),
             new Sample("units", "a second version is activated under load, and taken back", UnitsSample::main),
             new Sample("wasm", "one function in C, Rust and AssemblyScript, and an endless loop", WasmSample::main),
+            new Sample("processes", "a crash, a loop and a leak fail only their own calls", ProcessesSample::main),
             new Sample("sql", "queries over the files and the running tasks of three workers", SqlSample::main),
             new Sample("alerts", "a function becomes slow on one worker, and one alert names both", AlertsSample::main),
             new Sample("locks", "three nodes count under a lock while holders are paused and killed", Locks::main),

@@ -48,6 +48,16 @@ class ArchitectureTest {
 
             # Units travel like shared values.
             blobs.internal.transfer: units
+            # Queries and functions have their child JVMs from the same pool.
+            core.internal.children: processes sql-duckdb
+            # A child JVM runs a call with the node's own parts, and answers in the node's own form.
+            core.internal.callee: processes
+            core.internal.frames: processes
+            core.internal.support.TimeLimit: processes
+            blobs.internal.ValueFiles: processes
+            blobs.internal.transfer.Workers: processes
+            # Operators see the children, and programs do not.
+            processes.internal.node: cli processes-console
 
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb

@@ -55,6 +55,7 @@ class ExamplesTest {
                                     "dev.hypha.observability",
                                     "dev.hypha.observability.micrometer",
                                     "dev.hypha.observability.prometheus",
+                                    "dev.hypha.processes",
                                     "dev.hypha.rollout",
                                     "dev.hypha.rollout.spi",
                                     "dev.hypha.security",

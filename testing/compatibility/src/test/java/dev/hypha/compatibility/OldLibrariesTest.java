@@ -50,6 +50,7 @@ class OldLibrariesTest {
             missing.removeIf(
                     each -> each.matches("dev/hypha/(cli|samples)/.*")); // they run with the archive's versions
 
+            missing.removeIf(each -> each.contains("child/ChildLogging")); // only SLF4J 2 itself loads it
             assertEquals(Set.of(), missing);
             assertEquals(Optional.empty(), JacksonVersion.problem(oldest));
             try (InputStream newer = ObjectMapper.class.getResourceAsStream("ObjectMapper.class")) {

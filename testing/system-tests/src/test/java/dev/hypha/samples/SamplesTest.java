@@ -107,6 +107,11 @@ class SamplesTest {
     }
 
     @Test
+    void onlyTheBadInputsOfAParserInItsOwnProcessFail() throws Exception {
+        var _ = SampleJvms.start(Samples.class, "processes").endsWith(0); // it checks its results
+    }
+
+    @Test
     void releaseOfTheLedgerIsRolledOutOnlyWithItsTrueReceipt() throws Exception {
         var _ = SampleJvms.start(Samples.class, "ledger", "--in-memory").endsWith(0); // it checks its results
     }

@@ -1,11 +1,13 @@
 package dev.hypha.cli.internal.classpath;
 
+import dev.hypha.spi.internal.CopyableLoader;
 import dev.hypha.spi.internal.SharedApi;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.sql.Driver;
 import java.sql.DriverManager;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Gives the user's functions their own versions of libraries that Hypha has too. It loads the user's jars, and then
 /// Hypha's libraries a second time, so that these link against the user's versions. Only the API is shared.
-final class FunctionsLoader extends URLClassLoader {
+final class FunctionsLoader extends URLClassLoader implements CopyableLoader {
     static {
         registerAsParallelCapable();
     }
@@ -27,10 +29,22 @@ final class FunctionsLoader extends URLClassLoader {
 
     /// @param others all entries of the class path that are not the user's
     FunctionsLoader(List<ClassPathEntry> user, List<ClassPathEntry> others) throws MalformedURLException {
-        super("functions", urls(Stream.concat(user.stream(), others.stream()).toList()), getPlatformClassLoader());
-        own = new URLClassLoader(urls(others), null);
+        this(
+                Integer.toString(user.size()),
+                urls(Stream.concat(user.stream(), others.stream()).toList()));
+    }
+
+    /// @param userEntries how many of the first entries are the user's
+    FunctionsLoader(String userEntries, URL[] entries) {
+        super("functions", entries, getPlatformClassLoader());
+        own = new URLClassLoader(Arrays.copyOfRange(entries, Integer.parseInt(userEntries), entries.length), null);
         shared = Stream.concat(SharedApi.prefixes(this, hypha()).stream(), ONCE.stream())
                 .toList();
+    }
+
+    @Override
+    public String setting() {
+        return Integer.toString(getURLs().length - own.getURLs().length);
     }
 
     private static ClassLoader hypha() {

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -35,12 +37,15 @@ public abstract class OperatorCommand extends ClusterCommand {
     @Option(names = "--strict", description = "Exit with 3 if a node did not answer, instead of only warning.")
     private boolean strict;
 
+    private @Nullable ClusterRuntime connected;
+
     protected OperatorCommand(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
     protected final int run(ClusterRuntime runtime) throws InterruptedException {
+        connected = runtime;
         return run(runtime.operator().waiting(ClientOptions.duration(answerTimeout)));
     }
 
@@ -48,6 +53,11 @@ public abstract class OperatorCommand extends ClusterCommand {
     ///
     /// @return the exit code
     protected abstract int run(Operator operator) throws InterruptedException;
+
+    /// The connection of the running command, for the questions of libraries.
+    protected final ClusterRuntime runtime() {
+        return Objects.requireNonNull(connected);
+    }
 
     protected final boolean isJson() {
         return output.isJson();

@@ -35,6 +35,11 @@ public final class RecordJson {
         return MAPPER.valueToTree(value);
     }
 
+    /// The same as maps and lists, for [JsonOutput].
+    public static Object plain(Object value) {
+        return MAPPER.convertValue(value, Object.class);
+    }
+
     /// Reads a value that a user has typed. Anything that does not look like JSON is a string.
     public static JsonNode typed(String text) {
         try {

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.task;
 
 import dev.hypha.NodeId;
+import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.DisplayText;
 import dev.hypha.cli.internal.support.JsonOutput;
 import dev.hypha.cli.internal.support.OperatorCommand;
@@ -8,12 +9,14 @@ import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cli.internal.support.Table;
 import dev.hypha.cluster.Answers;
 import dev.hypha.cluster.ClientOptions;
+import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.cluster.Operator;
 import dev.hypha.core.FunctionLimit;
 import dev.hypha.core.FunctionLoad;
 import dev.hypha.core.NodeLoad;
 import dev.hypha.core.ProcessorLoad;
 import dev.hypha.core.ProcessorLoad.Calls;
+import dev.hypha.processes.internal.node.ProcessReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,15 +64,18 @@ final class TopCommand extends OperatorCommand {
             Answers<NodeLoad> answers,
             long nanos,
             Map<NodeId, ProcessorLoad> processors,
-            Map<NodeId, List<FunctionLimit>> limits) {
-        static Look at(Operator operator) throws InterruptedException {
+            Map<NodeId, List<FunctionLimit>> limits,
+            ProcessTables processes) {
+        static Look at(Operator operator, ClusterRuntime runtime) throws InterruptedException {
             Answers<NodeLoad> loads = operator.load();
             Operator answering = operator.asking(loads.answered().keySet());
             return new Look(
                     loads,
                     System.nanoTime(),
                     answering.processors().answered(),
-                    answering.limits().answered());
+                    answering.limits().answered(),
+                    new ProcessTables(ProcessReports.ask(runtime, loads.answered()::containsKey)
+                            .answered()));
         }
 
         Optional<ProcessorLoad> processorsOf(NodeId node) {
@@ -100,15 +106,21 @@ final class TopCommand extends OperatorCommand {
     }
 
     @Override
+    protected ClusterRuntime connect(ClientOptions options) {
+        DefaultLog.quiet();
+        return options.connectBriefly(ProcessReports.catalogue());
+    }
+
+    @Override
     protected int run(Operator operator) throws InterruptedException {
         Duration pause = ClientOptions.duration(every);
         if (!pause.isPositive()) {
             throw wrong("--every must be more than 0, such as 1s; was " + every);
         }
-        Look before = Look.at(operator);
+        Look before = Look.at(operator, runtime());
         while (true) {
             Thread.sleep(pause);
-            Look now = Look.at(operator);
+            Look now = Look.at(operator, runtime());
             if (!once && !isJson()) {
                 out().print(HOME_AND_CLEAR);
             }
@@ -178,6 +190,7 @@ final class TopCommand extends OperatorCommand {
             functions.print(out());
         }
         printLimits(now);
+        now.processes.print(out());
         out().flush();
     }
 
@@ -252,6 +265,7 @@ final class TopCommand extends OperatorCommand {
                     now.limits.getOrDefault(node, List.of()).stream()
                             .map(TopCommand::limitJson)
                             .toList());
+            now.processes.json(node).ifPresent(it -> each.put("processes", it));
             nodes.add(each);
         });
         List<Map<String, Object>> functions = new ArrayList<>();

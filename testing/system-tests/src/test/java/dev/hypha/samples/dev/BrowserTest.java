@@ -18,6 +18,8 @@ import dev.hypha.coordination.Coordination;
 import dev.hypha.coordination.Hold;
 import dev.hypha.coordination.Subscription;
 import dev.hypha.core.NodeOptions;
+import dev.hypha.samples.processes.FragileParser;
+import dev.hypha.samples.processes.FragileParserCalls;
 import dev.hypha.system.SampleJvms;
 import dev.hypha.units.DeployKey;
 import dev.hypha.units.Deployment;
@@ -137,6 +139,14 @@ class BrowserTest {
         try (Share<String> _ = Sharing.of(client).put("to be")) {
             run("units");
         }
+    }
+
+    @Test
+    @Order(3)
+    void aChildProcessIsListedAndSoIsTheCauseOfADeath() throws Exception {
+        var _ = client.spawn(FragileParserCalls.words(FragileParser.CRASH)).outcome();
+        client.spawn(FragileParserCalls.words("to be")).join();
+        run("processes");
     }
 
     @Test

@@ -175,6 +175,11 @@ class RestTest {
         dev.jvm().await("words:2 is active");
         curl.await("/units", it -> it.findValuesAsText("version").equals(List.of("words:2")));
         assertTrue(curl.get("/values").get("copies").isEmpty());
+        assertTrue(curl.get("/processes")
+                .get("nodes")
+                .get("worker-1")
+                .get("children")
+                .isEmpty());
         assertTrue(curl.get("/ledgers").get("ledgers").isEmpty());
     }
 

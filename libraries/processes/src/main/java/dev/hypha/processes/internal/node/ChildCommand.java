@@ -1,0 +1,82 @@
+package dev.hypha.processes.internal.node;
+
+import dev.hypha.core.internal.children.ProcessSessions;
+import dev.hypha.spi.ProcessClass;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The command that starts the children of a class.
+final class ChildCommand {
+    /// What a JVM takes beside its heap, before any native code.
+    private static final long JVM_BYTES = 64 << 20;
+
+    /// The options of the node on which the behaviour of code depends. Agents and their ports are not among them.
+    private static final Pattern INHERITED = Pattern.compile(
+            "-D(?!com\\.sun\\.management\\.|jdk\\.module\\.)|--add-(opens|exports)=.*=ALL-UNNAMED|--add-modules=jdk\\.|--enable-preview|-Xss|-[ed]a\\b");
+
+    private final List<String> options = new ArrayList<>();
+    private final ProcessClass owner;
+
+    ChildCommand(ProcessClass owner) {
+        this.owner = owner;
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(each -> INHERITED.matcher(each).lookingAt())
+                .forEach(options::add);
+        options.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Xms16m",
+                "-Xmx" + (owner.memoryBytes() - JVM_BYTES) / 5 * 3,
+                "-XX:+CrashOnOutOfMemoryError", // unlike an exit, this reports the cause and the stack
+                "-XX:-CreateCoredumpOnCrash",
+                "-XX:-UsePerfData",
+                "-Dstdout.encoding=" + System.out.charset(),
+                "-Dstderr.encoding=" + System.err.charset(),
+                "-Dslf4j.provider=dev.hypha.processes.internal.child.ChildLogging",
+                "-Dslf4j.internal.verbosity=WARN"));
+        if (owner.javaOptions().stream().noneMatch(each -> each.matches("-XX:\\+Use\\w+GC"))) { // two are an error
+            options.addAll(List.of("-XX:+UseSerialGC", "-XX:NewRatio=5"));
+        }
+    }
+
+    /// Starts a child in the working folder of the node, with an empty standard input.
+    Process start(Path folder, Path socket) throws IOException {
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        List<String> command = new ArrayList<>(ProcessSessions.commandPrefix());
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@" + writeOptions(folder, temporary),
+                folder.toString(),
+                socket.toString(),
+                owner.name())); // for people who look at ps
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        builder.environment().put("TMPDIR", temporary.toString());
+        Process process = builder.start();
+        process.getOutputStream().close();
+        return process;
+    }
+
+    /// A file has room for any class path, and hides passwords in properties from other users.
+    private Path writeOptions(Path folder, Path temporary) throws IOException {
+        List<String> ofChild = List.of("-Djava.io.tmpdir=" + temporary, CrashReport.option(folder));
+        String text = Stream.of(options, ofChild, owner.javaOptions(), ChildClasses.launch())
+                .flatMap(List::stream)
+                .map(each -> '"'
+                        + each.replace("\\", "\\\\")
+                                .replace("\"", "\\\"")
+                                .replace("\n", "\\n")
+                                .replace("\r", "\\r")
+                        + '"')
+                .collect(Collectors.joining("\n", "", "\n"));
+        return Files.write(folder.resolve("options"), text.getBytes(System.getProperty("native.encoding")));
+    }
+}

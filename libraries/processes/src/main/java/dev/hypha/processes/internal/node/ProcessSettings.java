@@ -1,0 +1,34 @@
+package dev.hypha.processes.internal.node;
+
+import dev.hypha.NodeInfo;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.NeedResources;
+import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.Durations;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Function;
+
+/// The values of [ProcessesLibrary]'s keys on a node, and what the node has for children.
+record ProcessSettings(
+        boolean enabled, Path folder, Duration idleTimeout, Duration startTimeout, long budgetBytes, int processors) {
+    /// Stands in for the key in a `LocalRuntime`, which has no configuration.
+    private static final String ENABLED_PROPERTY = "hypha.processes.enabled";
+
+    static ProcessSettings of(NodeBridge node) {
+        Function<DeclaredKey, String> values = key -> node.settings().getOrDefault(key.text(), key.defaultText());
+        NodeInfo self = node.nodesWithAmounts().stream()
+                .filter(NodeInfo::local)
+                .findAny()
+                .orElseThrow();
+        return new ProcessSettings(
+                Boolean.parseBoolean(values.apply(ProcessesLibrary.ENABLED))
+                        && !"false".equals(System.getProperty(ENABLED_PROPERTY)),
+                Path.of(node.settings()
+                        .getOrDefault(ProcessesLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))),
+                Durations.parse(values.apply(ProcessesLibrary.IDLE_TIMEOUT)),
+                Durations.parse(values.apply(ProcessesLibrary.START_TIMEOUT)),
+                self.resource(NeedResources.PROCESS_MEMORY),
+                (int) self.resource(NeedResources.PROCESSORS));
+    }
+}
