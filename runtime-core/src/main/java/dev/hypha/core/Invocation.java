@@ -116,9 +116,12 @@ final class Invocation {
     }
 
     private static @Nullable Object invokePooled(Execution call, PooledThread pooled) {
-        @Nullable Object returned = pooled.call(() -> invokeObserved(call));
-        pooled.release(call); // before the outcome, which may bring the next call
-        return returned;
+        try {
+            return pooled.call(() -> invokeObserved(call));
+        } finally {
+            pooled.release(call); // before the outcome, which may bring the next call
+            Sampling.makeRoom(call);
+        }
     }
 
     private static @Nullable Object invokeObserved(Execution call) {

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.scheduling.Activity;
 import dev.hypha.core.internal.scheduling.ConcurrencyLimit;
 import dev.hypha.core.internal.scheduling.Ticket;
@@ -29,6 +30,13 @@ final class Sampling {
 
     static void leavesFunction(Execution call) {
         call.inFunction(false);
+        if (!(call.thread() instanceof PooledThread)) {
+            makeRoom(call);
+        }
+    }
+
+    /// Lets the next call start. A pooled thread must be free by then, or that call would make another.
+    static void makeRoom(Execution call) {
         endsOwnWork(call);
         if (call.ticket != null) { // before the outcome, which may bring the next call
             call.manyFollow = call.node.executions().processors().ended(call);

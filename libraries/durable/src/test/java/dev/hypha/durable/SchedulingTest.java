@@ -12,11 +12,14 @@ import dev.hypha.TaskContext;
 import dev.hypha.testkit.internal.Await;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Durable calls share the processors and the memory of their workers, and wait in the store for them.
 @Timeout(120)
@@ -158,5 +161,36 @@ class SchedulingTest extends WithWorkers {
         awaitReason("second", "waits for a free slot and 60 MB of memory");
         gate.countDown();
         assertEquals("second done", join("second"));
+    }
+
+    @Test
+    void pooledCallsShareAThreadAndKnowTheirOwnSteps() throws Exception {
+        startWorker("pooled");
+        Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        for (String id : List.of("first", "second")) {
+            scripts.define(id, () -> {
+                threads.add(Thread.currentThread());
+                return Durable.current().step("step", once("step of " + id)).join();
+            });
+            assertEquals(
+                    "step of " + id + " done",
+                    durable.submit(id, DemandingCalls.pooled(id)).join());
+        }
+        assertEquals(1, threads.size());
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void aProgramEndsWithItsCall() throws Exception {
+        startWorker("converter");
+        CompletableFuture<Process> program = new CompletableFuture<>();
+        scripts.define("convert", () -> {
+            program.complete(TaskContext.current().start(new ProcessBuilder("sleep", "600")));
+            return "exit " + program.get().waitFor();
+        });
+        Submitted<String> call = durable.submit("convert", once("convert"));
+        Process started = program.get();
+        call.cancel();
+        Await.until("the end of the program", () -> !started.isAlive());
     }
 }

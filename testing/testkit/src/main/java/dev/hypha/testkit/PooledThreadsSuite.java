@@ -2,10 +2,12 @@ package dev.hypha.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.testkit.PooledFunctions.Act;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Calls on pooled threads share the values of a `ThreadLocal`, and nothing else.
@@ -20,6 +22,19 @@ abstract class PooledThreadsSuite extends ContractSuite {
             assertEquals(uses, result(spawn(cluster, PooledFunctionsCalls.uses(probe.name(), Act.LEAVES_TRACES))));
         }
         assertEquals(0, probe.count("leak"));
+    }
+
+    @Test
+    void callsThatTakeTurnsShareOneThread() throws InterruptedException {
+        ClusterFixture cluster = cluster();
+        Call<Integer> alone = PooledFunctionsCalls.uses(probe.name(), Act.LEAVES_TRACES)
+                .processors(Runtime.getRuntime().availableProcessors());
+        int mostUses = 0;
+        for (JoinHandle<Integer> each :
+                Stream.generate(() -> spawn(cluster, alone)).limit(100).toList()) {
+            mostUses = Math.max(mostUses, result(each));
+        }
+        assertEquals(100, mostUses);
     }
 
     @Test
