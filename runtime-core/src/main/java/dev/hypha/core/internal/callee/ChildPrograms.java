@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -20,7 +20,7 @@ public final class ChildPrograms {
     /// Programs that use less of a processor are not why the machine is busy.
     private static final double IDLE = 0.05;
 
-    /// A limit never takes a step back for programs, so a short lull must not raise it.
+    /// So a short lull between two programs seldom raises a limit.
     private static final long FULL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final int processors;
@@ -34,7 +34,9 @@ public final class ChildPrograms {
 
     /// Returns their state since the last reading.
     public Readings.Programs read() {
-        if (last == Readings.Programs.HAVE_ROOM || System.nanoTime() - lastNanos >= FULL_PAUSE_NANOS) {
+        if (last == Readings.Programs.HAVE_ROOM
+                || last == Readings.Programs.EXCEED_PROCESSORS
+                || System.nanoTime() - lastNanos >= FULL_PAUSE_NANOS) {
             last = measure();
         }
         return last;
@@ -47,7 +49,12 @@ public final class ChildPrograms {
         double used = (double) processorNanos() / Math.max(1, now - lastNanos);
         boolean isBusy = system.getCpuLoad() > BUSY;
         lastNanos = now;
-        if (isFirst || used > BUSY * processors || (isBusy && used > IDLE)) {
+        long runnable =
+                nanosByPid.keySet().stream().filter(ChildPrograms::isRunnable).count();
+        if (runnable > processors && 2 * runnable >= nanosByPid.size()) { // else most wait, and a few begin
+            return Readings.Programs.EXCEED_PROCESSORS;
+        }
+        if (isFirst || runnable >= processors || used > BUSY * processors || (isBusy && used > IDLE)) {
             return Readings.Programs.USE_ALL_PROCESSORS;
         }
         return hasMemory(system.getTotalMemorySize()) ? Readings.Programs.HAVE_ROOM : Readings.Programs.USE_ALL_MEMORY;
@@ -72,22 +79,30 @@ public final class ChildPrograms {
     /// Whether as much again as the programs have would fit. Only Linux says that.
     private boolean hasMemory(long total) {
         long programs = nanosByPid.keySet().stream()
-                .mapToLong(pid -> bytes("/proc/" + pid + "/status", "RssAnon:").orElse(0))
+                .mapToLong(pid -> bytes("/proc/" + pid + "/status", "RssAnon:").orElse(0L))
                 .sum();
         long inContainer =
-                total - programs - bytes("/proc/self/status", "RssAnon:").orElse(0);
+                total - programs - bytes("/proc/self/status", "RssAnon:").orElse(0L);
         return programs
                 < Math.min(inContainer, bytes("/proc/meminfo", "MemAvailable:").orElse(total));
     }
 
-    private static OptionalLong bytes(String file, String key) {
+    /// Unlike processor times, this also sees programs that end between two readings. Only Linux says it.
+    private static boolean isRunnable(long pid) {
+        return line("/proc/" + pid + "/status", "State:\tR").isPresent();
+    }
+
+    private static Optional<Long> bytes(String file, String key) {
+        return line(file, key).map(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")));
+    }
+
+    private static Optional<String> line(String file, String start) {
         try {
             return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream()
-                    .filter(line -> line.startsWith(key))
-                    .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                    .filter(line -> line.startsWith(start))
                     .findFirst();
         } catch (IOException e) {
-            return OptionalLong.empty(); // another system, or the process has ended
+            return Optional.empty(); // another system, or the process has ended
         }
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// | each 100 ms; the first row that applies | the limit |
 /// |---|---|
 /// | calls take three times as long as with few ([CallTimes]) | shrinks by a tenth |
+/// | more of their programs are runnable than there are processors | shrinks by one |
 /// | it is not needed, or the function's calls or their programs use all processors | stays |
 /// | the heap would not hold more calls ([HeapShare]), or the machine more programs | stays |
 /// | no call has ended in the half second since they piled up, and all only wait | grows fourfold |
@@ -373,7 +374,11 @@ public final class ConcurrencyLimit {
         }
         Readings.Programs programs = readings.programsOf(function);
         hasPrograms = programs != Readings.Programs.NONE;
-        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls > processors) {
+        if (programs == Readings.Programs.EXCEED_PROCESSORS) {
+            calls -= calls > processors && running <= calls ? 1 : 0;
+            return Reason.PROGRAMS;
+        }
+        if (programs == Readings.Programs.USE_ALL_PROCESSORS && calls >= processors) {
             return Reason.PROGRAMS;
         }
         if (programs == Readings.Programs.USE_ALL_MEMORY) {

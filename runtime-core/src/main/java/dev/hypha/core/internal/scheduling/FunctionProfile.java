@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// What one node has learned about the processor time of a function's calls, which is called their work.
 ///
 /// Calls of a function that is not known to compute run without a [Ticket], and only samples show that they compute.
-/// From
-/// then on each call is measured, until a row of them was light. Only the public methods that a call uses before
-/// it asks the queue are thread-safe.
+/// From then on each call is measured, until a row of them was light. Only the public methods that a call uses
+/// before it asks the queue are thread-safe.
 public final class FunctionProfile {
     /// A call with less work is short.
     static final long SHORT_NANOS = MILLISECONDS.toNanos(20);

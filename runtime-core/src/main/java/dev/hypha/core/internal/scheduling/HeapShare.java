@@ -3,13 +3,13 @@ package dev.hypha.core.internal.scheduling;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up. What
-/// was
-/// in it before, such as the application's cache, is not theirs. Not thread-safe.
+/// Estimates how many calls of a function the heap holds, by how much it has grown since they began to pile up.
+/// What was in it before, such as the application's cache, is not theirs. Not thread-safe.
 final class HeapShare {
     /// The part of the free heap that calls may fill. The rest is for garbage, and for what they have yet to allocate.
     private static final double SHARE = 0.55;
 
+    private static final double SHARE_WITH_GARBAGE = 0.65;
     private static final double SHARE_MAX = 0.95;
     private static final double SHARE_OF_REPEATS = 0.7;
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -48,7 +48,13 @@ final class HeapShare {
     }
 
     int fitting() {
-        return fitting(SHARE, liveBefore, heap.live()) - lent;
+        int byLive = fitting(SHARE, liveBefore, heap.live());
+        // Blocked calls cause no collection, so their objects may fill the whole young generation unnoticed.
+        boolean isFilling = heap.live() - liveBefore > SHARE / 2 * (heap.max() - liveBefore);
+        return (isFilling
+                        ? Math.min(byLive, Math.max(calls, fitting(SHARE_WITH_GARBAGE, liveBefore, heap.used())))
+                        : byLive)
+                - lent;
     }
 
     /// How many fit even if none of the new objects is garbage.

@@ -14,6 +14,8 @@ public interface Readings {
         NONE,
         HAVE_ROOM,
         USE_ALL_PROCESSORS,
+        /// More are runnable than the node has processors, so they evict each other from its caches.
+        EXCEED_PROCESSORS,
         USE_ALL_MEMORY
     }
 

@@ -61,6 +61,16 @@ class ConcurrencyLimitTest {
         atMost(1.2 * 4 * 4_200, function.lastEnd);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {240, 270, 330})
+    void imagesThatNoCollectionHasSeenCountToo(int youngMegabytes) {
+        worker.youngMegabytes = youngMegabytes;
+        worker.spawn(function, 48, new Allocates(36), new Computes(200), new Waits(4_000));
+        worker.finish();
+
+        atMost(700, worker.mostMegabytes);
+    }
+
     @Test
     void twoFunctionsShareTheHeap() {
         worker.spawn(function, 50, new Allocates(36), new Computes(100), new Waits(4_000));
@@ -71,11 +81,13 @@ class ConcurrencyLimitTest {
     }
 
     @Test
-    void programsGetTheProcessorsAndOneMore() {
+    void programsGetTheProcessorsAndNoMore() {
         worker.spawn(function, 60, new RunsProgram(3_000));
+        worker.pass(20_000);
+        assertEquals(2, function.running);
         worker.finish();
 
-        assertEquals(3, function.mostAtOnce);
+        atMost(3, function.mostAtOnce);
     }
 
     @ParameterizedTest

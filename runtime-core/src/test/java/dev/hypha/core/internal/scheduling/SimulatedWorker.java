@@ -69,6 +69,9 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
     /// Whether the application fills 100 MB with garbage between two collections.
     boolean makesGarbage;
 
+    /// New objects count as live only when they have filled this much.
+    int youngMegabytes = 1;
+
     /// Applied to the ticket of each new call.
     Consumer<Ticket<Call>> options = _ -> {};
 
@@ -202,7 +205,7 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
 
     @Override
     public HeapBytes heap() {
-        return new HeapBytes((long) megabytes << 20, usedHeap(), 1_000L << 20);
+        return new HeapBytes((long) (megabytes - megabytes % youngMegabytes) << 20, usedHeap(), 1_000L << 20);
     }
 
     @Override
@@ -216,6 +219,9 @@ final class SimulatedWorker implements Effects<SimulatedWorker.Call>, Readings {
                 .noneMatch(
                         each -> each.function.profile.equals(function) && each.steps.peek() instanceof RunsProgram)) {
             return Programs.NONE;
+        }
+        if (busy() > processors) {
+            return Programs.EXCEED_PROCESSORS;
         }
         return busy() >= processors ? Programs.USE_ALL_PROCESSORS : Programs.HAVE_ROOM;
     }
