@@ -141,9 +141,7 @@ public final class NettyTransport implements Transport {
     @Override
     public Connection connect(Endpoint endpoint, Hello self, ValueCodec values, FrameHandler.Factory handlers)
             throws InterruptedException {
-        if (closing) {
-            throw new TransportException(Code.CLOSED, endpoint.toString(), "the transport is closed", null);
-        }
+
         Setup setup = new Setup(false, endpoint.toString(), self, values, handlers, options, security, admission);
         SocketAddress address = address(endpoint, false);
         CompletableFuture<FrameConnection> made = new CompletableFuture<>();
@@ -163,7 +161,7 @@ public final class NettyTransport implements Transport {
         } else if (endpoint instanceof Endpoint.Unix) {
             bootstrap.option(ChannelOption.SO_SNDBUF, UNIX_SEND_BYTES);
         }
-        ChannelFuture connected = bootstrap.connect(address);
+        ChannelFuture connected = dial(bootstrap, address, endpoint);
         try {
             var _ = connected.await();
         } catch (InterruptedException e) {
@@ -179,6 +177,18 @@ public final class NettyTransport implements Transport {
         }
         handlers.reached();
         return await(made.join(), connected.channel(), endpoint);
+    }
+
+    /// Excludes [#refuseToDial]: Netty logs errors for a channel that meets event loops which have ended.
+    private synchronized ChannelFuture dial(Bootstrap bootstrap, SocketAddress address, Endpoint endpoint) {
+        if (closing) {
+            throw new TransportException(Code.CLOSED, endpoint.toString(), "the transport is closed", null);
+        }
+        return bootstrap.connect(address);
+    }
+
+    private synchronized void refuseToDial() {
+        closing = true;
     }
 
     private static String why(Throwable cause) {
@@ -321,7 +331,7 @@ public final class NettyTransport implements Transport {
     }
 
     private void end(Consumer<FrameConnection> how) {
-        closing = true;
+        refuseToDial();
         unwatch.run();
         var _ = listeners.close().awaitUninterruptibly();
         connections.forEach(how);
