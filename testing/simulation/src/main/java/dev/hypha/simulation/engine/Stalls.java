@@ -19,6 +19,7 @@ public final class Stalls {
     /// Without any switch, a thread that spins would hang the simulation instead of failing its seed.
     private static final int ONE_CALM_SWITCH_IN = 512;
 
+    private static final int ONE_CALM_SLOW_POINT_IN = 250;
     private static final int STALLS_PER_POINT = 3;
     private static final int STALLS_PER_BUDGET_MIN = 7;
 
@@ -30,7 +31,7 @@ public final class Stalls {
     private final IdentityHashMap<String, Point> points = new IdentityHashMap<>(1_024);
     private final List<Thread> awaitingChance = new ArrayList<>();
     private long leftNanos = BUDGET_NANOS;
-    private int oneSlowPointIn = 250;
+    private int oneSlowPointIn = ONE_CALM_SLOW_POINT_IN;
     private boolean enabled;
     private @Nullable Thread slowThread;
     private int oneStallOfSlowThreadIn;
@@ -78,6 +79,9 @@ public final class Stalls {
     }
 
     private void stall() {
+        if (leftNanos < BUDGET_NANOS / 1_000) {
+            return; // a stall ends the thread's next park, so one of no length would let a polling loop stop the time
+        }
         long nanos = random.nextLong(1 + Math.min(leftNanos / STALLS_PER_BUDGET_MIN, 1L << random.nextInt(21, 27)));
         leftNanos -= nanos;
         for (Thread each : awaitingChance) {
@@ -103,6 +107,13 @@ public final class Stalls {
         slowThread = random.nextBoolean() ? Thread.currentThread() : null;
         oneStallOfSlowThreadIn = 3 << random.nextInt(5);
         oneSlowPointIn = 8 << random.nextInt(4);
+    }
+
+    /// Lets the calling thread stall within some dozen steps, and few others, which would use up the budget.
+    public void stallSoon() {
+        slowThread = Thread.currentThread();
+        oneStallOfSlowThreadIn = 16 << random.nextInt(3);
+        oneSlowPointIn = ONE_CALM_SLOW_POINT_IN;
     }
 
     /// Waits for a time, or until another thread stalls. What follows then meets that thread in mid-step.

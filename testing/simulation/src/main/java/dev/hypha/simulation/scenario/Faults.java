@@ -26,6 +26,7 @@ final class Faults {
         RENEW,
         SUSPECT,
         DECLARE_DEAD,
+        ANSWER_LATE,
         KILL,
         DRAIN,
         CUT_OFF,
@@ -43,7 +44,7 @@ final class Faults {
     private final Journal journal;
 
     Faults(Cluster cluster, Journal journal, Mix mix, RandomGenerator random) {
-        choices.addAll(List.of(Fault.HALF_OPEN, Fault.DECLARE_DEAD)); // the two sides then disagree, which is hardest
+        choices.addAll(List.of(Fault.HALF_OPEN, Fault.ANSWER_LATE)); // the two sides then disagree, which is hardest
         if (mix.used().contains(Feature.LARGE_RESULTS)) { // only both together fill a connection's queue
             choices.addAll(Collections.nCopies(choices.size(), Fault.HOLD));
         }
@@ -76,6 +77,7 @@ final class Faults {
             case RENEW -> victim.transport.links().forEach(SimulatedLink::renew);
             case SUSPECT -> suspect(victim.node.id());
             case DECLARE_DEAD -> declareDead(victim.node.id());
+            case ANSWER_LATE -> answerLate(victim.node.id());
             case KILL -> kill(victim);
             case DRAIN -> leave(victim, Cluster.PATIENCE);
             case CUT_OFF -> {
@@ -131,6 +133,16 @@ final class Faults {
         cluster.tellOthers(node, peers -> peers.dead(node, "it did not answer in time"));
         pause();
         cluster.tellOthers(node, peers -> peers.alive(node));
+    }
+
+    /// Declares a silent node dead, just as all that it has sent meanwhile arrives.
+    private void answerLate(NodeId node) throws InterruptedException {
+        Duration silence = Duration.ofMillis(random.nextInt(5, 60));
+        Thread.sleep(1); // so that calls have reached its queue
+        cluster.network.holdOutbound(node.name(), silence.plusMillis(1));
+        Thread.sleep(silence);
+        scheduler.stalls().stallSoon();
+        declareDead(node);
     }
 
     private void kill(NodeProcess victim) throws InterruptedException {

@@ -7,6 +7,7 @@ import dev.hypha.cluster.RealMembership;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.LabelProof;
 import dev.hypha.core.Node;
+import dev.hypha.core.NodeOptions;
 import dev.hypha.core.NodeSpec;
 import dev.hypha.core.Observation;
 import dev.hypha.security.Authorizer;
@@ -46,7 +47,8 @@ final class NodeProcess {
         Map<String, Long> resources =
                 works ? Map.of(Mix.RESOURCE, 1L, NeedResources.PROCESSORS, random.nextInt(4) == 0 ? 2L : 1L) : Map.of();
         this.name = name;
-        this.slots = random.nextInt(1, 4);
+        // Only with the default do functions have concurrency limits of their own.
+        this.slots = random.nextInt(3) == 0 ? NodeOptions.DEFAULT.concurrency() : random.nextInt(1, 4);
         this.transport = new SimulatedTransport(id.name(), network, shape.transportOptions(random));
         this.node = Node.start(new NodeSpec(
                 new NodeSpec.NodeIdentity("simulated", id, works, Map.of(), List.of(), resources),

@@ -47,6 +47,7 @@ final class TimeChecker {
 
     void check() {
         runs.forEach(this::checkBans);
+        runs.forEach(this::checkTimeLimit);
         boolean reachable =
                 !journal.longHold && !journal.circumstances().any(Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF);
         for (CallHistory call : calls.values()) {
@@ -70,6 +71,17 @@ final class TimeChecker {
             if (!exempt && ban.process().equals(run.process) && spawned > ban.fromNanos() && run.from < ban.toNanos()) {
                 trace.violated(run.call.violates(Invariant.ADMISSION, "started in spite of a " + ban.kind()));
             }
+        }
+    }
+
+    private void checkTimeLimit(Run run) {
+        Plan plan = run.call.plan();
+        if (plan.has(Feature.TIME_LIMITS)
+                && !plan.has(Feature.NESTED) // the end of its scope waits for the children
+                && !journal.killed.contains(run.process)
+                && run.call.all(Kind.STOPPED).isEmpty()
+                && run.to - run.from > plan.timeLimit().toNanos() + SECOND) {
+            trace.violated(run.call.violates(Invariant.STOPPING, "was not interrupted a second after its time limit"));
         }
     }
 

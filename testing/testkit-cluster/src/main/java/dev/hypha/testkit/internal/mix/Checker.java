@@ -201,7 +201,7 @@ public final class Checker {
                             || plan.has(Feature.SCOPES)
                             || (!plan.has(Feature.DETACHED) && plan.parent().isPresent())
                             || around.any(BROKEN_CONNECTION, CUT_OFF);
-                case "DEADLINE" -> FailureCauses.hasDeadline(plan);
+                case "DEADLINE" -> FailureCauses.mayTimeOut(plan);
                 case "MOVED" -> plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
                 case "EVICTED" -> around.any(TAINT);
                 default -> false;

@@ -22,7 +22,7 @@ final class FailureCauses {
                 failure.detail().contains("planned")
                         ? mayGiveUp || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION))
                         : plan.name().endsWith(Plan.WRITER) && failure.detail().contains("ChannelException");
-            case "TimedOut" -> hasDeadline(plan);
+            case "TimedOut" -> mayTimeOut(plan);
             case "Cancelled" ->
                 plan.mayBeStopped() || around.any(CUT_OFF) || (plan.has(Feature.KEYS) && around.any(BROKEN_CONNECTION));
             // Losses alone do not use up the attempts, as the third one poisons the call.
@@ -41,7 +41,11 @@ final class FailureCauses {
         };
     }
 
-    static boolean hasDeadline(Plan plan) {
+    static boolean mayTimeOut(Plan plan) {
+        return plan.has(Feature.TIME_LIMITS) || hasDeadline(plan);
+    }
+
+    private static boolean hasDeadline(Plan plan) {
         return plan.has(Feature.DEADLINES)
                 || (!plan.has(Feature.DETACHED)
                         && plan.parent().filter(FailureCauses::hasDeadline).isPresent());

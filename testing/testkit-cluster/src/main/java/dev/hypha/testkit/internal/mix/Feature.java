@@ -10,6 +10,8 @@ public enum Feature {
     COMPUTING(5),
     /// It is `nonBlocking`.
     NON_BLOCKING(5),
+    /// It runs on a pooled thread.
+    POOLED(4),
     /// It goes on for a moment after it was asked to stop.
     CLEANUP(2),
     /// It goes on until it is abandoned.
@@ -30,6 +32,8 @@ public enum Feature {
     PRIORITIES(3),
     /// It has a deadline.
     DEADLINES(3),
+    /// Each attempt has a time limit, and may be retried after it.
+    TIME_LIMITS(4),
     /// Its caller cancels it.
     CANCELS(3),
     /// It is detached.
@@ -38,6 +42,8 @@ public enum Feature {
     KEYS(6),
     /// It is spawned in a scope.
     SCOPES(4),
+    /// That scope limits the rate of starts.
+    RATES(2),
     /// Its argument has up to 120 KB.
     LARGE_ARGUMENTS(6),
     /// Its result has up to 2 MB.

@@ -8,6 +8,7 @@ import dev.hypha.Outcome;
 import dev.hypha.TaskId;
 import dev.hypha.spi.internal.ErrorGuard;
 import dev.hypha.testkit.internal.mix.CallEvent.Kind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,6 +62,8 @@ public final class MixCaller {
             call = MixFunctionsCalls.computing(seed, name);
         } else if (plan.has(Feature.RETRIES)) {
             call = MixFunctionsCalls.idempotent(seed, name, argument);
+        } else if (plan.has(Feature.POOLED)) {
+            call = MixFunctionsCalls.pooled(seed, name, argument);
         } else if (plan.has(Feature.LARGE_ARGUMENTS)
                 || plan.has(Feature.LARGE_RESULTS)
                 || plan.has(Feature.CHANGED_ARGUMENTS)) {
@@ -98,6 +101,9 @@ public final class MixCaller {
             try (JoinScope<R> scope = runtime.scope(1)) {
                 var _ = scope.onProgress(
                         (_, _) -> reporter.require(!closed.get(), Invariant.SCOPES, "progress was told after close"));
+                if (plan.has(Feature.RATES)) {
+                    var _ = scope.rate(50, Duration.ofSeconds(1));
+                }
                 JoinHandle<R> handle = watch(scope.spawn(call));
                 if (plan.number("leaves early", 2) == 0) {
                     Reporter.host().awaitChance(plan.moment("scope"));

@@ -1,6 +1,7 @@
 package dev.hypha.testkit.internal.mix;
 
 import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.Threads;
 
 /// The functions of the mix. They differ in their signatures and traits, which choose paths in the runtime.
 public final class MixFunctions {
@@ -32,6 +33,11 @@ public final class MixFunctions {
     @DistributedFunction
     static byte[] mutable(long seed, String call, byte[] argument) throws InterruptedException {
         return new FunctionRun(seed, call).followWith(argument);
+    }
+
+    @DistributedFunction(threads = Threads.POOLED)
+    static byte[] pooled(long seed, String call, byte[] argument) throws InterruptedException {
+        return mutable(seed, call, argument);
     }
 
     @DistributedFunction(idempotent = true, checkpoint = Step.class)

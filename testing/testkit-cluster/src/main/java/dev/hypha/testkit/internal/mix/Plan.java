@@ -19,6 +19,7 @@ import static dev.hypha.testkit.internal.mix.Feature.RESOURCES;
 import static dev.hypha.testkit.internal.mix.Feature.RETRIES;
 import static dev.hypha.testkit.internal.mix.Feature.SCOPES;
 import static dev.hypha.testkit.internal.mix.Feature.SLEEPING;
+import static dev.hypha.testkit.internal.mix.Feature.TIME_LIMITS;
 
 import dev.hypha.Call;
 import dev.hypha.Placement;
@@ -90,9 +91,13 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return mix.plan(name + "/" + attempt + "." + which);
     }
 
-    /// Whether its caller, its deadline or the end of its parent may stop it.
+    /// Whether its caller, its deadline, its time limit or the end of its parent may stop it.
     boolean mayBeStopped() {
-        return has(CANCELS) || has(DEADLINES) || has(SCOPES) || (!has(DETACHED) && name.contains("/"));
+        return has(CANCELS)
+                || has(DEADLINES)
+                || has(TIME_LIMITS)
+                || has(SCOPES)
+                || (!has(DETACHED) && name.contains("/"));
     }
 
     Duration moment(String purpose) {
@@ -112,9 +117,19 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
         return has(LONG) ? Duration.ofMillis(2_500) : has(SLEEPING) || has(COMPUTING) ? moment("work") : Duration.ZERO;
     }
 
-    /// Returns its time with [Feature#DEADLINES]: often that of the work, so that it meets the function's end.
+    /// Returns its time with [Feature#DEADLINES].
     public Duration deadline() {
-        return work().isPositive() && number("close deadline", 4) == 0 ? work() : moment("deadline");
+        return allowed("deadline");
+    }
+
+    /// Returns the time of an attempt with [Feature#TIME_LIMITS].
+    public Duration timeLimit() {
+        return allowed("time limit");
+    }
+
+    /// Often the time of the work, so that it meets the function's end.
+    private Duration allowed(String purpose) {
+        return work().isPositive() && number("close " + purpose, 4) == 0 ? work() : moment(purpose);
     }
 
     boolean throwsIn(int attempt) {
@@ -145,7 +160,11 @@ public record Plan(Mix mix, String name, Set<Feature> features) {
     /// Adds the options to a call.
     <R> Call<R> applyTo(Call<R> plain) {
         Call<R> call = has(RESOURCES) ? plain.on(Placement.ANY.requiring(Mix.RESOURCE, 1)) : plain;
-        call = has(RETRIES) ? call.retrying(new RetryPolicy(ATTEMPTS, moment("pause"), Duration.ofMillis(100))) : call;
+        if (has(RETRIES)) {
+            RetryPolicy retries = new RetryPolicy(ATTEMPTS, moment("pause"), Duration.ofMillis(100));
+            call = has(TIME_LIMITS) ? call.retrying(retries.evenAfterTimeout()) : call.retrying(retries);
+        }
+        call = has(TIME_LIMITS) ? call.timeLimit(timeLimit()) : call;
         call = has(PROCESSORS) ? call.processors(1) : call;
         call = has(PRIORITIES) ? call.priority(number("priority", 5) - 2) : call;
         call = has(DEADLINES) ? call.within(deadline()) : call;
