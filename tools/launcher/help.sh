@@ -178,6 +178,9 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
   batches [--peers] [SYSTEM...]
               batches that compute on two workers of one core each, against a pool of two threads and Hazelcast's
               executor; a SYSTEM is hypha or hazelcast
+  workloads [JVM_OPTION...] [NAME[+NAME]...]
+              batches that download, use libraries, programs or a database, on a worker against a thread pool;
+              as in: workloads -Xmx512m pdf download-first+connection-pool
   files [--peers] [QUERY...]
               streams over 3 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
               sessions or count-one-file

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hypha.bench.support.Size;
 import dev.hypha.storage.s3.LocalS3;
 import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Installed;
 import dev.hypha.testkit.internal.JvmCommand;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,25 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
+    /// The images of a whole batch do not fit the worker's heap, so a call fails if too many of them start.
+    @Test
+    void workloadsRunAsManyCallsAtOnceAsPays() throws Exception {
+        assumeTrue(Installed.program("xz").isPresent(), "needs xz");
+        String table = check("dev.hypha.bench.workloads.WorkloadSpeed", "postgres");
+
+        assertTrue(atOnce(table, "program") <= 16, table);
+        assertTrue(atOnce(table, "connection-pool") <= 300, table);
+        assertTrue(atOnce(table, "only-waits") >= 50, table);
+    }
+
+    private static int atOnce(String table, String workload) {
+        String row = table.lines()
+                .filter(line -> line.startsWith("| " + workload + " "))
+                .findAny()
+                .orElseThrow();
+        return Integer.parseInt(row.split(" \\| ", -1)[4]);
+    }
+
     @Test
     void theBenchmarksOfJmhRun() throws Exception {
         check("org.openjdk.jmh.Main -f 0 -wi 0 -i 1 -r 1ms -foe true", "PlacementBenchmark");
@@ -70,7 +90,7 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
-    private void check(String command, String printed) throws Exception {
+    private String check(String command, String printed) throws Exception {
         List<String> words = Stream.of(command.split(" +", -1))
                 .map(word -> word.replace("FOLDER", folder.toString()))
                 .toList();
@@ -84,6 +104,7 @@ class BenchmarksTest {
                 .start()) {
             assertEquals(0, jvm.awaitExit(), jvm::output);
             assertTrue(jvm.output().contains(printed), jvm::output);
+            return jvm.output();
         }
     }
 

@@ -21,6 +21,7 @@ import dev.hypha.core.NodeOptions;
 import dev.hypha.samples.processes.FragileParser;
 import dev.hypha.samples.processes.FragileParserCalls;
 import dev.hypha.system.SampleJvms;
+import dev.hypha.testkit.internal.Installed;
 import dev.hypha.units.DeployKey;
 import dev.hypha.units.Deployment;
 import dev.hypha.units.Units;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BrowserTest {
     private static final Path SCRIPTS = Path.of("src", "test", "browser");
     private static final Optional<Path> CHROMIUM = Stream.of("chromium", "chromium-browser", "google-chrome")
-            .flatMap(name -> DevProcess.program(name).stream())
+            .flatMap(name -> Installed.program(name).stream())
             .findFirst();
 
     private static DevProcess dev;

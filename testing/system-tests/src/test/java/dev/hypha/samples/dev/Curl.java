@@ -11,6 +11,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.Checkout;
+import dev.hypha.testkit.internal.Installed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class Curl {
 
     /// @param address as `hypha dev` prints it
     Curl(URI address) throws IOException {
-        assumeTrue(DevProcess.program("curl").isPresent(), "needs curl");
+        assumeTrue(Installed.program("curl").isPresent(), "needs curl");
         this.address = address;
         this.api = JSON.readTree(SHIPPED.toFile());
         // The file allows more fields, so that later versions can add some. This version must send none.

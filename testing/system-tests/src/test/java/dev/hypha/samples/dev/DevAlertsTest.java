@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.system.SampleJvms;
+import dev.hypha.testkit.internal.Installed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,7 @@ class DevAlertsTest {
     }
 
     private static void inBrowser(DevProcess dev) throws Exception {
-        Optional<Path> chromium = DevProcess.program("chromium");
+        Optional<Path> chromium = Installed.program("chromium");
         assumeTrue(chromium.isPresent() && Files.exists(SCRIPTS.resolve("node_modules")), "the rest needs Chromium");
         ProcessBuilder node =
                 new ProcessBuilder("node", SCRIPTS.resolve("alerts.mjs").toString());

@@ -7,16 +7,12 @@ import dev.hypha.cli.Main;
 import dev.hypha.samples.workers.Program;
 import dev.hypha.testkit.internal.Checkout;
 import dev.hypha.testkit.internal.ChildJvm;
-import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 
 /// `hypha dev` in a process of its own.
 ///
@@ -71,14 +67,6 @@ record DevProcess(ChildJvm jvm, URI address) implements AutoCloseable {
         FutureTask<String> text = new FutureTask<>(reader::readAllAsString);
         Thread.ofPlatform().daemon().start(text);
         return text;
-    }
-
-    /// Finds a program on the `PATH`.
-    static Optional<Path> program(String name) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.hypha.coordination.Condition;
 import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.SpaceRules;
 import dev.hypha.ledger.host.MemoryLedger;
+import dev.hypha.testkit.internal.Installed;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -77,7 +78,7 @@ class LedgerScreenTest {
     @Test
     @Tag("long")
     void screenShowsThem() throws Exception {
-        Optional<Path> chromium = DevProcess.program("chromium");
+        Optional<Path> chromium = Installed.program("chromium");
         assumeTrue(chromium.isPresent() && Files.exists(SCRIPTS.resolve("node_modules")), "it needs Chromium");
         try (Console console = console()) {
             ProcessBuilder script =
