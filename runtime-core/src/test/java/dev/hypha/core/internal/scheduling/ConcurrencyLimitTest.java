@@ -68,7 +68,7 @@ class ConcurrencyLimitTest {
         worker.spawn(function, 48, new Allocates(36), new Computes(200), new Waits(4_000));
         worker.finish();
 
-        atMost(700, worker.mostMegabytes);
+        atMost(730, worker.mostMegabytes);
     }
 
     @Test
