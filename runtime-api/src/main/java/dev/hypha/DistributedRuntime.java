@@ -107,4 +107,16 @@ public interface DistributedRuntime extends AutoCloseable {
     static DistributedRuntime open(Path file) {
         return RuntimeProvider.open(file);
     }
+
+    /// Starts the runtime that fits how the program was started:
+    ///
+    /// - by `hypha run`: a client of its workers, which have the program's code;
+    /// - with `HYPHA_PEERS` or `HYPHA_DISCOVERY`: a client of that cluster, or a worker with `HYPHA_LISTEN`;
+    /// - otherwise, as in an IDE: a local runtime.
+    ///
+    /// @return a new runtime, to be closed
+    /// @throws IllegalArgumentException if an environment variable of Hypha has a bad value
+    static DistributedRuntime open() {
+        return RuntimeProvider.open();
+    }
 }

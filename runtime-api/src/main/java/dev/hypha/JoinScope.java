@@ -1,5 +1,6 @@
 package dev.hypha;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,30 @@ public interface JoinScope<R> extends AutoCloseable {
     ///     support it
     default JoinScope<R> rate(int starts, Duration period) {
         throw new UnsupportedOperationException(getClass().getName() + " has no rate; use a smaller window");
+    }
+
+    /// Stores each success in a folder, and takes the results that earlier runs have stored there instead of calling
+    /// again. So a batch continues where it has stopped. Must be called before the first call is spawned.
+    ///
+    /// A result belongs to the function's id and the values of its arguments. Changed code therefore needs a new
+    /// `version`, and the name of a file does not stand for its content. Failures are not stored. A crash loses up
+    /// to a second of results, so spawning a function that is not `idempotent` throws an
+    /// `IllegalArgumentException`.
+    ///
+    /// @param folder on this machine; created if it is missing. Delete it to begin anew
+    /// @return this scope
+    /// @throws IllegalStateException if the scope has a folder, or has spawned a call
+    /// @throws UnsupportedOperationException if this is another implementation of the interface that does not
+    ///     support it
+    default JoinScope<R> remember(Path folder) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot remember results");
+    }
+
+    /// How many results have come from the folder of [#remember]. [#counts] includes them as successes.
+    ///
+    /// @return the number so far
+    default long remembered() {
+        return 0;
     }
 
     /// Sets a listener for the progress that calls of this scope report with [TaskContext#report].

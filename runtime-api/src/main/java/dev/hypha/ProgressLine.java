@@ -4,8 +4,10 @@ import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Shows the progress of a job on one line: the work that is done, the total, the failures, the speed, the expected
 /// end, and what is being worked on.
@@ -33,6 +35,9 @@ public final class ProgressLine implements AutoCloseable {
     private static final long LINE_MILLIS_MAX = 60_000;
     private static final int REDRAWS_WITH_ONE_WIDTH = 20;
     private static final String ERASE = "\r\033[K";
+
+    /// The line that is on the terminal now.
+    private static final AtomicReference<@Nullable ProgressLine> SHOWN = new AtomicReference<>();
 
     private final Supplier<ProgressText> state;
     private final boolean terminal;
@@ -107,6 +112,7 @@ public final class ProgressLine implements AutoCloseable {
     /// Starts showing.
     void start() {
         if (terminal) {
+            SHOWN.set(this);
             Runtime.getRuntime().addShutdownHook(atExit); // Ctrl-C must not leave the line behind
         }
         painter.start();
@@ -117,6 +123,23 @@ public final class ProgressLine implements AutoCloseable {
     /// @param text one line or several
     public synchronized void print(String text) {
         out.println(terminal && !ended ? ERASE + text : text);
+    }
+
+    /// Prints a text above the line that the terminal shows, if any. For code that does not know the line.
+    ///
+    /// @param stream such as [System#err]
+    /// @param text one line or several
+    public static void printAbove(PrintStream stream, String text) {
+        @Nullable ProgressLine line = SHOWN.get();
+        if (line == null) {
+            stream.println(text);
+            return;
+        }
+        synchronized (line) {
+            line.out.print(ERASE);
+            line.out.flush();
+            stream.println(text);
+        }
     }
 
     private void paint() {
@@ -185,6 +208,7 @@ public final class ProgressLine implements AutoCloseable {
             out.print(ERASE);
             out.flush();
         }
+        SHOWN.compareAndSet(this, null);
         ended = true;
     }
 }

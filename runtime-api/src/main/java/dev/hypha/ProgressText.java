@@ -12,9 +12,14 @@ import java.util.stream.Collectors;
 /// @param total units in all, 0 if not known
 /// @param failed units of work that failed
 /// @param underWay a short text about the current work, or empty
-record ProgressText(long done, long total, long failed, String underWay) {
+/// @param remembered units of work that an earlier run has done, which say nothing about the speed
+record ProgressText(long done, long total, long failed, String underWay, long remembered) {
     private static final int BAR = 20;
     private static final int CALLS_NAMED_MAX = 3;
+
+    ProgressText(long done, long total, long failed, String underWay) {
+        this(done, total, failed, underWay, 0);
+    }
 
     /// The content for the current state of a scope.
     static ProgressText of(JoinScope<?> scope, long total) {
@@ -27,7 +32,8 @@ record ProgressText(long done, long total, long failed, String underWay) {
                 counts.succeeded() + counts.failed(),
                 total,
                 counts.failed(),
-                more > 0 ? calls + " and " + more + " more" : calls);
+                more > 0 ? calls + " and " + more + " more" : calls,
+                scope.remembered());
     }
 
     private static String call(JoinHandle<?> handle) {
@@ -50,11 +56,14 @@ record ProgressText(long done, long total, long failed, String underWay) {
         if (failed > 0) {
             parts.add(number(failed) + " failed");
         }
-        double perSecond = done / Math.max(elapsed.toNanos() / 1e9, 1e-3);
-        if (done > 0 && (total == 0 || done < total)) {
+        if (remembered > 0) {
+            parts.add(number(remembered) + " remembered");
+        }
+        double perSecond = (done - remembered) / Math.max(elapsed.toNanos() / 1e9, 1e-3);
+        if (done > remembered && (total == 0 || done < total)) {
             parts.add(rate(perSecond));
         }
-        if (done > 0 && done < total) {
+        if (done > remembered && done < total) {
             parts.add(time(Math.round((total - done) / perSecond)) + " left");
         }
         String line = (total == 0 ? "" : bar()) + String.join(", ", parts);

@@ -85,4 +85,23 @@ class ProgressLineTest {
     void aTerminalThatDoesNotTellItsWidthHasAUsualOne() {
         assertTrue(TerminalText.terminalWidth() > 0);
     }
+
+    @Test
+    void rememberedResultsAreNoPartOfTheSpeed() {
+        assertEquals(
+                "[==========          ] 50 % 1,000 of 2,000, 900 remembered, 10/s, 1 min 40 s left",
+                new ProgressText(1000, 2000, 0, "", 900).line(Duration.ofSeconds(10)));
+    }
+
+    @Test
+    void textOfOthersErasesTheLineOnlyWhileItIsShown() {
+        try (ProgressLine line = line(true, new ProgressText(0, 0, 0, ""))) {
+            line.start();
+            ProgressLine.printAbove(stream(printed), "during");
+        }
+        assertTrue(text(printed).contains(ERASE + "during\n"), text(printed));
+        printed.reset();
+        ProgressLine.printAbove(stream(printed), "after");
+        assertEquals("after\n", text(printed));
+    }
 }

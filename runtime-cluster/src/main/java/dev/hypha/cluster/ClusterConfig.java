@@ -293,6 +293,34 @@ public record ClusterConfig(
         return config;
     }
 
+    /// Reads only environment variables. Unless they say otherwise, the mode is `local` if they name no address, a node
+    /// that only has peers is a client, and the `NodeSetup`s of the class path run.
+    ///
+    /// @param environment variables by name; those that start with `HYPHA_` and name a key count
+    /// @return the configuration
+    /// @throws ConfigException if a value is invalid
+    public static ClusterConfig ofEnvironment(Map<String, String> environment) {
+        Settings settings = new Settings();
+        readEnvironment(environment, settings, ConfigKeys.all());
+        if (settings.get(ConfigKey.LISTEN) == null) {
+            if (settings.get(ConfigKey.PEERS) == null && settings.get(ConfigKey.DISCOVERY) == null) {
+                putDefault(settings, ConfigKey.MODE, "local");
+            } else {
+                putDefault(settings, ConfigKey.CLIENT, "true");
+            }
+        }
+        putDefault(settings, ConfigKey.NODE_SETUPS, "true");
+        ClusterConfig config = ConfigReader.read(settings);
+        UnknownVariables.warn(environment, config);
+        return config;
+    }
+
+    private static void putDefault(Settings settings, ConfigKey key, String value) {
+        if (settings.get(key) == null) {
+            settings.put(key.text(), List.of(value), "the default without a file");
+        }
+    }
+
     static void readFile(Path file, Settings settings) {
         String name = file.getFileName() == null
                 ? file.toString()

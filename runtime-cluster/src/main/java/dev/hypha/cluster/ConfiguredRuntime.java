@@ -27,6 +27,11 @@ public final class ConfiguredRuntime implements RuntimeProvider {
         return start(ClusterConfig.load(file));
     }
 
+    @Override
+    public DistributedRuntime start() {
+        return start(ClusterConfig.ofEnvironment(System.getenv()));
+    }
+
     static DistributedRuntime start(ClusterConfig config) {
         return start(config, _ -> {}, _ -> {});
     }

@@ -239,7 +239,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         long number = parts.dispatcher().open().nextNumber();
         @Nullable Execution parent = Execution.currentOrNull();
         @Nullable Listeners listeners = parts.events().listeners();
-        SpawnedCall<R> spawned = new SpawnedCall<>(call, parts, number, parent, detached);
+        SpawnedCall<R> spawned = new SpawnedCall<>(parts.units().routed(call), parts, number, parent, detached);
         if (listeners != null) {
             spawned.observer = new SpawnObserver(listeners.spawned(spawned));
         }
@@ -250,19 +250,27 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
     public Explanation explain(Call<?> call) {
         return parts.peers()
                 .destinations()
-                .explain(call, parts.dispatcher().open().lastNumber() + 1);
+                .explain(parts.units().routed(call), parts.dispatcher().open().lastNumber() + 1);
     }
 
     @Override
     public <R> JoinScope<R> scope(int window) {
         return new Scope<>(
-                this, this::spawn, ScopeWindow.fixed(window), spec.options().cancelGrace());
+                this,
+                this::spawn,
+                parts.units()::codecOf,
+                ScopeWindow.fixed(window),
+                spec.options().cancelGrace());
     }
 
     @Override
     public <R> JoinScope<R> scope() {
         return new Scope<>(
-                this, this::spawn, ScopeWindow.adaptive(), spec.options().cancelGrace());
+                this,
+                this::spawn,
+                parts.units()::codecOf,
+                ScopeWindow.adaptive(),
+                spec.options().cancelGrace());
     }
 
     @Override

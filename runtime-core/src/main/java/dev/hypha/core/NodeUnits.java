@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.codec.ForyCodec;
@@ -14,6 +15,7 @@ import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.core.internal.support.Once;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.NodeSetup;
+import dev.hypha.spi.ValueCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +43,9 @@ final class NodeUnits implements UnitHost {
     private final UnitOffers offers = new UnitOffers(true);
     private volatile Consumer<String> load = _ -> {};
     private volatile Map<String, String> settings = Map.of();
+    private volatile @Nullable Route route;
+
+    private record Route(ClassLoader program, String version) {}
 
     NodeUnits(NodeParts node, Unit classPath, Map<Class<?>, Object> bindings) {
         this.node = node;
@@ -84,6 +89,30 @@ final class NodeUnits implements UnitHost {
     }
 
     // ---- calls
+
+    ValueCodec codecOf(Call<?> call) {
+        return of(call.function()).values();
+    }
+
+    @Override
+    public void route(ClassLoader program, String version) {
+        route = new Route(program, version);
+    }
+
+    /// Applies the [#route] to a call that names no unit.
+    <R> Call<R> routed(Call<R> call) {
+        @Nullable Route known = route;
+        return known != null
+                        && call.unit().isEmpty()
+                        && known.program.equals(call.function().getClass().getClassLoader())
+                ? call.in(known.version)
+                : call;
+    }
+
+    @Override
+    public boolean runsOnThisThread(String version) {
+        return ofThisThread().equals(installed.get(version));
+    }
 
     /// Counts a call as a user of a version, or begins to load that.
     ///

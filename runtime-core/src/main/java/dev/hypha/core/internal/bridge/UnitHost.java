@@ -44,6 +44,12 @@ public interface UnitHost {
     /// Returns an object that the node's program or one of its own setups has bound.
     <T> Optional<T> bound(Class<T> type);
 
+    /// Sends this node's calls of a loader's functions to a version, unless they name a unit.
+    void route(ClassLoader program, String version);
+
+    /// Whether this node's copy of a version runs on this thread, or has started it.
+    boolean runsOnThisThread(String version);
+
     // ---- for other libraries
 
     /// Returns the version that a call in a unit would take now.

@@ -11,7 +11,11 @@ import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.Outcome.Failed;
 import dev.hypha.Progress;
+import dev.hypha.core.internal.remember.CallKey;
+import dev.hypha.core.internal.remember.RememberedResults;
 import dev.hypha.core.internal.support.TimeLimit;
+import dev.hypha.spi.ValueCodec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -33,18 +38,26 @@ public final class Scope<R> implements JoinScope<R> {
 
     private final DistributedRuntime node;
     private final Spawner<R> spawning;
+    private final Function<Call<?>, ValueCodec> codecs;
     private final ScopeCalls<R> calls;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
     private @Nullable StartRate rate;
+    private volatile @Nullable RememberedResults results;
 
     /// Starts a call with the deadline and the rate of its scope.
     public interface Spawner<R> {
         Handle<R> spawn(Call<R> call, TimeLimit limit, @Nullable StartRate rate);
     }
 
-    public Scope(DistributedRuntime node, Spawner<R> spawning, ScopeWindow window, Duration cancelGrace) {
+    public Scope(
+            DistributedRuntime node,
+            Spawner<R> spawning,
+            Function<Call<?>, ValueCodec> codecs,
+            ScopeWindow window,
+            Duration cancelGrace) {
+        this.codecs = codecs;
         this.spawning = spawning;
         this.node = node;
         this.calls = new ScopeCalls<>(window, cancelGrace);
@@ -71,9 +84,21 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     private <T> JoinHandle<R> spawnNow(Call<R> call, T input, ScopeCalls<R>.Batch<T> batch) {
-        Handle<R> handle = spawning.spawn(call, limit, rate);
+        @Nullable RememberedResults known = results;
+        Handle<R> handle = known == null ? spawning.spawn(call, limit, rate) : findOrSpawn(call, known);
         batch.add(input, handle);
         return handle;
+    }
+
+    private Handle<R> findOrSpawn(Call<R> call, RememberedResults known) {
+        @Nullable CallKey key = known.keyOf(call).orElse(null);
+        if (key == null) {
+            return spawning.spawn(call, limit, rate);
+        }
+        var earlier = known.find(key, call);
+        return earlier.isPresent()
+                ? new RememberedHandle<>(call, key, earlier.get().value())
+                : new StoringHandle<>(spawning.spawn(call, limit, rate), result -> known.add(key, call, result));
     }
 
     @Override
@@ -254,6 +279,21 @@ public final class Scope<R> implements JoinScope<R> {
     }
 
     @Override
+    public JoinScope<R> remember(Path folder) {
+        if (results != null || calls.counts().spawned() > 0) {
+            throw new IllegalStateException(
+                    "the folder of a scope must be set once, before its first call, was " + folder);
+        }
+        results = new RememberedResults(folder, codecs);
+        return this;
+    }
+
+    @Override
+    public long remembered() {
+        return Optional.ofNullable(results).map(RememberedResults::found).orElse(0L);
+    }
+
+    @Override
     public JoinScope<R> onProgress(BiConsumer<? super JoinHandle<R>, ? super Progress> listener) {
         if (!calls.tell(new ProgressTeller<>(Objects.requireNonNull(listener, "listener")))) {
             throw new IllegalStateException("a scope has one listener of progress, and this one has one already");
@@ -280,5 +320,6 @@ public final class Scope<R> implements JoinScope<R> {
     public void close() {
         calls.cancel();
         calls.awaitEnd();
+        Optional.ofNullable(results).ifPresent(RememberedResults::close);
     }
 }

@@ -1,0 +1,28 @@
+package dev.hypha.spi.internal;
+
+import dev.hypha.DistributedRuntime;
+import java.util.Optional;
+
+/// `hypha run`, as the runtime sees it from inside the program that it has started. Thread safe.
+public abstract class Launcher {
+    private static volatile Optional<Launcher> current = Optional.empty();
+
+    /// For the one subclass.
+    protected Launcher() {}
+
+    /// Empty if the program was started in another way.
+    public static Optional<Launcher> current() {
+        return current;
+    }
+
+    /// Sets the launcher of this JVM.
+    public static void install(Launcher launcher) {
+        current = Optional.of(launcher);
+    }
+
+    /// Starts a client of the workers that have the program's code.
+    public abstract DistributedRuntime open();
+
+    /// Counts a result that a scope has taken from an earlier run.
+    public abstract void countRemembered();
+}

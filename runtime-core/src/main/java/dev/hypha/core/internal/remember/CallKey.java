@@ -1,0 +1,23 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.Call;
+import dev.hypha.NodeId;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ValueCodec;
+import java.nio.ByteBuffer;
+
+/// What identifies a call in every run of a program: 128 bits of the SHA-256 of its function's id, its unit, the node
+/// to which it is pinned, and its arguments.
+public record CallKey(long high, long low) {
+    static <A> CallKey of(Call<?> call, FunctionDescriptor<A, ?> function, ValueCodec values) {
+        @SuppressWarnings("unchecked") // a call has the arguments of its function
+        A arguments = (A) call.arguments();
+        ByteBuffer hash = new CanonicalValues(values).hash(out -> {
+            out.writeLong(function.id());
+            out.writeString(call.unit().orElse(""));
+            out.writeString(call.placement().rules().node().map(NodeId::name).orElse(""));
+            function.writeArguments(arguments, out);
+        });
+        return new CallKey(hash.getLong(), hash.getLong());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireException;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Writes equal values as equal bytes in every JVM, for hashing. The real codec does not: it names the class of a list,
+/// and follows the order of `Set.of`, which changes with each start.
+///
+/// @param leaves writes all that is not a record, an array of objects, or a container of the JDK
+record CanonicalValues(ValueCodec leaves) implements ValueCodec {
+    private static final int FIRST_BYTES = 128;
+
+    /// The SHA-256 of what an action writes.
+    ByteBuffer hash(Consumer<WireWriter> writing) {
+        WireWriter out = new WireWriter(this, ByteBuffer.allocate(FIRST_BYTES));
+        writing.accept(out);
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(out.buffer().flip());
+            return ByteBuffer.wrap(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    @Override
+    public void write(@Nullable Object value, WireWriter out) {
+        switch (value) {
+            case null -> out.writeString("null");
+            case String text -> {
+                out.writeString("string");
+                out.writeString(text);
+            }
+            case Record record -> writeRecord(record, out);
+            case Object[] array -> writeInOrder(array.getClass().getName(), Arrays.asList(array), out);
+            case Object other when other.getClass().getClassLoader() != null -> writeLeaf(other, out);
+            case SequencedSet<?> set -> writeInOrder("ordered set", set, out);
+            case SequencedMap<?, ?> map -> writeInOrder("ordered map", map.entrySet(), out);
+            case Set<?> set -> writeInAnyOrder("set", set, out);
+            case Map<?, ?> map -> writeInAnyOrder("map", map.entrySet(), out);
+            case Collection<?> list -> writeInOrder("list", list, out);
+            case Map.Entry<?, ?> entry -> writeInOrder("entry", Arrays.asList(entry.getKey(), entry.getValue()), out);
+            case Optional<?> optional ->
+                writeInOrder("optional", optional.stream().toList(), out);
+            default -> writeLeaf(value, out);
+        }
+    }
+
+    private void writeRecord(Record record, WireWriter out) {
+        int begin = out.buffer().position();
+        try {
+            List<@Nullable Object> components = new ArrayList<>();
+            for (RecordComponent each : record.getClass().getRecordComponents()) {
+                Field field = record.getClass().getDeclaredField(each.getName());
+                var _ = field.trySetAccessible();
+                components.add(field.get(record));
+            }
+            writeInOrder(record.getClass().getName(), components, out);
+        } catch (ReflectiveOperationException | WireException e) {
+            // Its module is closed, or only its own WireCodec can write its components.
+            out.buffer().position(begin);
+            writeLeaf(record, out);
+        }
+    }
+
+    private void writeInOrder(String kind, Collection<?> elements, WireWriter out) {
+        out.writeString(kind);
+        out.writeInt(elements.size());
+        elements.forEach(each -> write(each, out));
+    }
+
+    private void writeInAnyOrder(String kind, Collection<?> elements, WireWriter out) {
+        out.writeString(kind);
+        out.writeInt(elements.size());
+        elements.stream().map(each -> hash(part -> write(each, part))).sorted().forEach(hash -> {
+            out.ensure(hash.remaining());
+            out.buffer().put(hash);
+        });
+    }
+
+    private void writeLeaf(Object value, WireWriter out) {
+        out.writeString("leaf");
+        leaves.write(value, out);
+    }
+
+    @Override
+    public Object read(WireReader in) {
+        throw new UnsupportedOperationException("this form is only hashed");
+    }
+
+    @Override
+    public @Nullable Object copy(@Nullable Object value) {
+        return leaves.copy(value);
+    }
+}

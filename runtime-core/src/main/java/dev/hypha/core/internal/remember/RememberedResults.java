@@ -1,0 +1,125 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.Call;
+import dev.hypha.Outcome;
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.spi.ValueCodec;
+import dev.hypha.spi.WireReader;
+import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.Launcher;
+import dev.hypha.spi.internal.NodeLog;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// The results of one scope's calls in a folder. A result that cannot be stored or read only costs its call again, so
+/// that is a warning. Thread safe.
+public final class RememberedResults {
+    private static final Logger LOG = NodeLog.of(RememberedResults.class);
+    private static final int FIRST_BYTES = 128;
+
+    private final Path folder;
+    private final Function<Call<?>, ValueCodec> codecs;
+    private final CheckpointStore store;
+    private final EarlierResults earlier;
+    private final ResultWriter writer;
+    private final LongAdder found = new LongAdder();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /// Creates the folder, or reads it.
+    ///
+    /// @param codecs gives the codec that knows the types of a call
+    public RememberedResults(Path folder, Function<Call<?>, ValueCodec> codecs) {
+        this.folder = folder;
+        this.codecs = codecs;
+        store = FileCheckpointStore.open(folder);
+        earlier = new EarlierResults(store);
+        writer = new ResultWriter(store, failure -> warnOnce("stored", failure));
+        writer.start();
+    }
+
+    /// Returns empty if the arguments cannot be encoded, which the call itself reports.
+    public Optional<CallKey> keyOf(Call<?> call) {
+        if (!call.function().traits().idempotent()) {
+            throw new IllegalArgumentException(
+                    "HYP-CKPT-009 " + call.function().name() + " is not idempotent, and a scope"
+                            + " that remembers may run a call twice; declare it with @DistributedFunction(idempotent = true),"
+                            + " or spawn it in another scope");
+        }
+        try {
+            return Optional.of(CallKey.of(call, call.function(), codecs.apply(call)));
+        } catch (RuntimeException | StackOverflowError e) {
+            warnOnce("stored", e);
+            return Optional.empty();
+        }
+    }
+
+    /// The result of an earlier run.
+    public <R> Optional<Outcome.Success<@Nullable R>> find(CallKey key, Call<R> call) {
+        try {
+            return earlier.find(key).map(bytes -> {
+                WireReader in = new WireReader(codecOf(call), ByteBuffer.wrap(bytes));
+                @Nullable R result = call.function().readResult(in);
+                in.expectEnd();
+                found.increment();
+                Launcher.current().ifPresent(Launcher::countRemembered);
+                return new Outcome.Success<@Nullable R>(result);
+            });
+        } catch (RuntimeException e) {
+            warnOnce("read", e);
+            return Optional.empty();
+        }
+    }
+
+    /// Encodes a result now, and stores it soon. It may wait for the disk.
+    public <R> void add(CallKey key, Call<R> call, @Nullable R result) {
+        try {
+            WireWriter out = new WireWriter(codecOf(call), ByteBuffer.allocate(FIRST_BYTES));
+            call.function().writeResult(result, out);
+            byte[] bytes = new byte[out.buffer().position()];
+            out.buffer().get(0, bytes);
+            writer.add(key, bytes);
+        } catch (RuntimeException e) {
+            warnOnce("stored", e);
+        }
+    }
+
+    private ValueCodec codecOf(Call<?> call) {
+        return codecs.apply(call).forStore((_, _) -> {});
+    }
+
+    private void warnOnce(String action, Throwable cause) {
+        if (warned.add(action)) {
+            LOG.warn(
+                    "HYP-CKPT-008 some results cannot be {} in {}, so their calls are not skipped: {}",
+                    action,
+                    folder,
+                    cause.toString());
+        }
+    }
+
+    /// How many results [#find] has returned.
+    public long found() {
+        return found.sum();
+    }
+
+    /// Stores the rest. A second time does nothing.
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            writer.close();
+            store.close();
+            if (found() > 0) {
+                LOG.info("{} results were remembered in {}, and needed no call", found(), folder);
+            }
+        }
+    }
+}

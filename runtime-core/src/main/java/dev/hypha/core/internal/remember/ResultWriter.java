@@ -1,0 +1,96 @@
+package dev.hypha.core.internal.remember;
+
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.checkpoint.CheckpointKey;
+import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.spi.internal.BackgroundLoop;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Stores results in pieces, because a flush of the disk for each would take longer than a short call. Thread safe.
+final class ResultWriter {
+    /// A crash loses less than a second of results, even if it also tears the last piece.
+    private static final Duration PERIOD = Duration.ofMillis(400);
+
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final CheckpointStore store;
+    private final Consumer<RuntimeException> failures;
+
+    /// Keeps the pieces of programs apart that use the folder at the same time.
+    private final String writer = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+    private final Object writing = new Object();
+    private long lastNumber;
+    private Map<CallKey, byte[]> waiting = new HashMap<>();
+    private long waitingBytes;
+    private volatile boolean closed;
+
+    ResultWriter(CheckpointStore store, Consumer<RuntimeException> failures) {
+        this.store = store;
+        this.failures = failures;
+    }
+
+    void start() {
+        var _ = new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-remember"), () -> {
+                    flush();
+                    return closed ? BackgroundLoop.END : PERIOD;
+                })
+                .startAfter(PERIOD);
+    }
+
+    /// Whoever fills a piece writes it, so a slow disk holds up the batch instead of filling the heap.
+    void add(CallKey key, byte[] result) {
+        Map<CallKey, byte[]> full;
+        synchronized (this) {
+            waiting.put(key, result);
+            waitingBytes += ResultPiece.HEADER_BYTES + result.length;
+            if (waitingBytes < PIECE_BYTES) {
+                return;
+            }
+            full = takeWaiting();
+        }
+        write(() -> full);
+    }
+
+    private synchronized Map<CallKey, byte[]> takeWaiting() {
+        Map<CallKey, byte[]> taken = waiting;
+        waiting = new HashMap<>();
+        waitingBytes = 0;
+        return taken;
+    }
+
+    private void flush() {
+        write(this::takeWaiting);
+    }
+
+    /// Takes the results under the lock, so that closing waits for those that another thread has taken.
+    private void write(Supplier<Map<CallKey, byte[]>> taking) {
+        synchronized (writing) {
+            Map<CallKey, byte[]> results = taking.get();
+            if (results.isEmpty()) {
+                return;
+            }
+            lastNumber = Math.max(lastNumber + 1, System.currentTimeMillis());
+            try {
+                store.save(new CheckpointKey(ResultPiece.SCOPE, lastNumber, writer), ResultPiece.write(results));
+            } catch (CheckpointException | IllegalArgumentException e) {
+                failures.accept(e);
+            }
+        }
+    }
+
+    /// Writes the rest, also on a thread that is interrupted.
+    void close() {
+        closed = true;
+        boolean interrupted = Thread.interrupted();
+        flush();
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
