@@ -2,6 +2,7 @@ package dev.hypha.units;
 
 import dev.hypha.security.internal.Ed25519;
 import dev.hypha.spi.FileTrouble;
+import dev.hypha.units.internal.KeyFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -40,17 +41,7 @@ public final class DeployKey {
     /// @return the key
     /// @throws UnitException if the file cannot be read, or has no such key
     public static DeployKey read(Path file) {
-        try {
-            return new DeployKey(
-                    Ed25519.read(file)
-                            .orElseThrow(
-                                    () -> new UnitException(
-                                            "HYP-UNIT-009 " + file
-                                                    + " is no private key of Ed25519 in PEM without a passphrase; 'hypha unit keygen' makes one")));
-        } catch (IOException e) {
-            throw new UnitException("HYP-UNIT-009 the key " + file + " cannot be read: " + FileTrouble.of(e)
-                    + "; 'hypha unit keygen' makes one");
-        }
+        return new DeployKey(KeyFile.read(file));
     }
 
     /// Writes the key to a new file that only its owner can read.

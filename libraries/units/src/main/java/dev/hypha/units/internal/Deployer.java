@@ -33,7 +33,7 @@ public final class Deployer {
     private static final int ATTEMPTS = 50;
 
     /// For a worker that fetches, compiles or sets up a version.
-    private static final Duration LOADING = Duration.ofMinutes(5);
+    static final Duration LOADING = Duration.ofMinutes(5);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -191,7 +191,7 @@ public final class Deployer {
     }
 
     /// The worker first asks for the manifest, and then for the files that it lacks.
-    private Reply uploadTo(NodeId worker, Signed next, String version, Bundle bundle) throws InterruptedException {
+    Reply uploadTo(NodeId worker, Signed next, String version, Bundle bundle) throws InterruptedException {
         for (int round = 0; round < ATTEMPTS; round++) {
             Reply reply = ask(worker, UnitFunctionsCalls.propose(next, version).within(LOADING));
             if (reply.missing().isEmpty()) {

@@ -42,7 +42,7 @@ public record Requests(DistributedRuntime runtime) {
     static final Duration QUESTION = Duration.ofSeconds(20);
 
     private static final String NO_LIBRARY =
-            "HYP-UNIT-003 the worker has no units; upgrade it, or add dev.hypha:units to its class path";
+            "HYP-UNIT-003 the worker has no units, or none for 'hypha run'; upgrade it, or add dev.hypha:units to its class path";
     private static final String UNREACHED = "HYP-UNIT-011 the worker does not answer: ";
 
     List<NodeId> workers() {

@@ -196,7 +196,7 @@ final class Transfers {
             throw damaged(file);
         }
         draft.write(offset, piece);
-        proposals.replaceAll((each, heard) -> each.deployer.equals(source.sender) ? System.nanoTime() : heard);
+        renewProposals(source.sender);
         if (draft.received() == file.bytes()) {
             if (!draft.seal()) {
                 discard(source);
@@ -205,6 +205,11 @@ final class Transfers {
             folder.add(file, draft.file());
             uploads.remove(source);
         }
+    }
+
+    /// Keeps the files that a deployer has proposed for some more minutes.
+    void renewProposals(NodeId deployer) {
+        proposals.replaceAll((each, heard) -> each.deployer.equals(deployer) ? System.nanoTime() : heard);
     }
 
     private static UnitException damaged(Blob file) {
@@ -290,7 +295,7 @@ final class Transfers {
 
     private synchronized void clean(long now) {
         Set<UnitState.Version> stored = states.versions().collect(Collectors.toSet());
-        proposals.values().removeIf(heard -> now - heard > PATIENCE.toNanos());
+        boolean someExpired = proposals.values().removeIf(heard -> now - heard > PATIENCE.toNanos());
         endProposals();
         uploads.forEach((source, upload) -> {
             if (now - upload.begunNanos > PATIENCE.toNanos() && !node.peers().containsKey(source.sender)) {
@@ -298,7 +303,8 @@ final class Transfers {
             }
         });
         // A worker that does not know a manifest, or any state, cannot tell which files are needed.
-        if (!tended.isEmpty()
+        // But after the minutes of a proposal, it would have heard of any state.
+        if ((!tended.isEmpty() || someExpired)
                 && !states.hasDamaged()
                 && stored.stream().allMatch(each -> manifestOf(each).isPresent())) {
             Set<Blob> wanted = Stream.concat(

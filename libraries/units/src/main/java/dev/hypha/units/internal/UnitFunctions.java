@@ -53,6 +53,19 @@ final class UnitFunctions {
         return here().answer(worker -> worker.apply(stored));
     }
 
+    /// Loads the caller's [TemporaryUnit], after [#propose].
+    @DistributedFunction(name = NAME + "lease", idempotent = true)
+    static Reply lease(Signed unit) throws InterruptedException {
+        return here().answer(worker ->
+                worker.leases().begin(unit, TaskContext.current().caller()));
+    }
+
+    /// Returns what that unit has printed. The last request ends the unit.
+    @DistributedFunction(name = NAME + "output")
+    static Leases.Output output(boolean isLast) {
+        return here().takeOutput(TaskContext.current().caller(), isLast);
+    }
+
     /// Takes the next piece of a file that a signed state names.
     @DistributedFunction(name = NAME + "put")
     static Reply put(Blob file, long upload, long offset, byte[] piece) throws InterruptedException {

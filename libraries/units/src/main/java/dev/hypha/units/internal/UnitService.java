@@ -100,6 +100,11 @@ public final class UnitService implements NodeService, Consumer<String> {
         }
     }
 
+    Leases.Output takeOutput(NodeId owner, boolean isLast) {
+        @Nullable UnitWorker enabled = worker;
+        return enabled == null ? Leases.Output.NOT_LEASED : enabled.leases().takeOutput(owner, isLast);
+    }
+
     WorkerStatus status() throws InterruptedException {
         @Nullable UnitWorker enabled = worker;
         return enabled == null ? new WorkerStatus(Requests.OFF, List.of(), List.of(), Map.of()) : enabled.status();

@@ -45,6 +45,7 @@ final class UnitWorker {
     private final States states;
     private final Transfers transfers;
     private final Versions versions;
+    private final Leases leases;
     private final Set<NodeId> toMeet = ConcurrentHashMap.newKeySet();
     private final Semaphore registersChanged = new Semaphore(0);
     private final List<Thread> threads;
@@ -66,6 +67,7 @@ final class UnitWorker {
         states = new States(node, trusted, folder);
         transfers = new Transfers(node, states, folder, Long.parseLong(setting(UnitsLibrary.DISK_BYTES)));
         versions = new Versions(node, folder, transfers, Durations.parse(setting(UnitsLibrary.KEEP_LOADED)));
+        leases = new Leases(node, states, versions, transfers);
         // Separate threads, because a transfer may take minutes, and the registers may be out of reach.
         threads = List.of(loop("registers", this::follow), loop("files", this::fetch), loop("versions", this::tend));
     }
@@ -169,6 +171,7 @@ final class UnitWorker {
             serve();
         }
         var _ = states.writeUnwritten();
+        leases.tend();
         versions.tend();
     }
 
@@ -206,6 +209,7 @@ final class UnitWorker {
         stopped = true;
         threads.forEach(Thread::interrupt);
         states.close();
+        leases.close();
         versions.close();
         folder.close();
     }
@@ -218,6 +222,10 @@ final class UnitWorker {
 
     Transfers transfers() {
         return transfers;
+    }
+
+    Leases leases() {
+        return leases;
     }
 
     Reply propose(Signed next, String version, NodeId deployer) {
