@@ -104,7 +104,7 @@
       <groupId>dev.hypha</groupId>
       <artifactId>processor</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>

@@ -66,12 +66,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
-      <artifactId>processor</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hypha</groupId>
       <artifactId>testkit-cluster</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

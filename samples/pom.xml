@@ -22,13 +22,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hypha</groupId>
-      <artifactId>processor</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>dev.hypha</groupId>
       <artifactId>runtime-local</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -20,6 +20,7 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>samples/jobs/**</include>
+        <include>samples/scripts/**</include>
         <include>samples/quickstart/src/main/**</include>
         <include>samples/src/main/**</include>
         <include>samples/src/starter/**</include>

@@ -19,6 +19,7 @@ for %%C in (quickstart sample dev) do if "%~1"=="%%C" set "SAMPLES=samples"
 rem Only the values of these options are read here. Java gets all arguments as they were typed.
 set "GIVEN="
 set "FIRST="
+if "%~1"=="run" goto run
 :scan
 set "WORD=%~1"
 if not defined WORD goto run

@@ -12,6 +12,7 @@ import dev.hypha.cli.internal.ledger.LedgerGroup;
 import dev.hypha.cli.internal.node.NodeGroup;
 import dev.hypha.cli.internal.plan.PlanGroup;
 import dev.hypha.cli.internal.policy.PolicyGroup;
+import dev.hypha.cli.internal.run.RunGroup;
 import dev.hypha.cli.internal.sql.SqlGroup;
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.RootCommand;
@@ -28,6 +29,7 @@ import picocli.CommandLine;
 public final class Main {
     /// In the order of the help. After a change, `HelpPagesTest` says how to update the launchers.
     static final List<CommandGroup> GROUPS = List.of(
+            new RunGroup(),
             new NodeGroup(() -> LogSetup.LOG),
             new TaskGroup(),
             new SqlGroup(),

@@ -55,7 +55,7 @@ class TutorialTest {
                 }
             }
         }
-        assertEquals(6, compared);
+        assertEquals(7, compared);
     }
 
     private static String run(ChildJvm shell, String commands, String mark) throws IOException {

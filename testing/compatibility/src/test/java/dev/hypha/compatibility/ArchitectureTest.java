@@ -59,6 +59,10 @@ class ArchitectureTest {
             # Operators see the children, and programs do not.
             processes.internal.node: cli processes-console
 
+            # `hypha run` names files by the same hash. Its temporary units are no API.
+            blobs.internal.transfer.Digest: cli
+            units.internal: cli
+
             # The engine of queries reads tables of state through the library, which nodes without an engine have too.
             sql.internal: sql-duckdb
 

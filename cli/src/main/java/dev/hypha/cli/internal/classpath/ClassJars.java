@@ -14,6 +14,7 @@ import java.lang.classfile.CodeTransform;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -37,7 +38,7 @@ import java.util.zip.ZipOutputStream;
 ///
 /// The same classes give the same bytes, and a jar that has them already is not touched: the JVM compares its time.
 /// Programs that run with an older jar keep the file that they opened.
-final class ClassJars {
+public final class ClassJars {
     private static final FileTime TIME = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
     private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
     private static final String MANIFEST = "META-INF/MANIFEST.MF";
@@ -104,7 +105,8 @@ final class ClassJars {
         return ByteBuffer.wrap(classFile).getShort(VERSION_OFFSET) == ClassFile.JAVA_5_VERSION;
     }
 
-    private static String pack(Path folder, Path jar) throws IOException {
+    /// Writes a folder as a jar, and returns the jar's path.
+    public static String pack(Path folder, Path jar) throws IOException {
         Path made = jar.resolveSibling(
                 jar.getFileName() + "." + ProcessHandle.current().pid());
         try {
@@ -123,16 +125,21 @@ final class ClassJars {
 
     private static void write(Path folder, ZipOutputStream zip) throws IOException {
         List<Path> files;
-        try (Stream<Path> all = Files.walk(folder)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
+        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            // Folders too, by which a program lists its resources.
+            files = all.skip(1)
+                    .filter(each -> Files.isRegularFile(each) || Files.isDirectory(each))
+                    .sorted()
+                    .toList();
         }
         for (Path file : files) {
             String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
             if (SIGNATURE.matcher(name).matches()) {
                 continue;
             }
-            byte[] bytes = converted(name, Files.readAllBytes(file));
-            ZipEntry entry = new ZipEntry(name);
+            boolean isFolder = Files.isDirectory(file);
+            byte[] bytes = isFolder ? new byte[0] : converted(name, Files.readAllBytes(file));
+            ZipEntry entry = new ZipEntry(isFolder ? name + "/" : name);
             entry.setLastModifiedTime(TIME);
             entry.setMethod(ZipEntry.STORED); // unpacking takes longer than reading
             entry.setSize(bytes.length);

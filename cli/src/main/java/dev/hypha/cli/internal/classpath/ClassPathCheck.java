@@ -29,7 +29,7 @@ public final class ClassPathCheck {
     static final String FIRST = "hypha.class-path.first";
 
     /// The entries of `--class-path`, which follow Hypha's.
-    static final String GIVEN = "hypha.class-path.given";
+    public static final String GIVEN = "hypha.class-path.given";
     /// The entries that follow these.
     static final String AFTER = "hypha.class-path.after";
     /// The folder of [BootJars], which is among the latter.

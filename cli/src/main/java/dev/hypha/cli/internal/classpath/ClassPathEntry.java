@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -22,9 +23,9 @@ import java.util.zip.ZipFile;
 /// A jar or a folder of a class path. Packages are written with slashes, as in a jar.
 ///
 /// @param path where it is; it may not exist
-record ClassPathEntry(Path path) {
+public record ClassPathEntry(Path path) {
     /// The entries of a class path, with `*` replaced by the jars of its folder as Java does.
-    static List<ClassPathEntry> of(String classPath) {
+    public static List<ClassPathEntry> of(String classPath) {
         List<ClassPathEntry> entries = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             if (isWildcard(entry)) {
@@ -35,6 +36,15 @@ record ClassPathEntry(Path path) {
             }
         }
         return entries;
+    }
+
+    public static List<ClassPathEntry> ofThisJvm() {
+        return of(System.getProperty("java.class.path"));
+    }
+
+    /// Writes a class path.
+    public static String join(List<Path> entries) {
+        return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
     static boolean isWildcard(String entry) {
@@ -51,12 +61,12 @@ record ClassPathEntry(Path path) {
                 .toList();
     }
 
-    boolean isFolder() {
+    public boolean isFolder() {
         return Files.isDirectory(path);
     }
 
     /// Why Java ignores this entry, if it does.
-    Optional<String> problem() {
+    public Optional<String> problem() {
         if (!Files.exists(path)) {
             return Optional.of("does not exist"
                     + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
@@ -105,7 +115,7 @@ record ClassPathEntry(Path path) {
     }
 
     /// The existing entries that the manifest of this jar adds to the class path.
-    List<ClassPathEntry> named() throws IOException {
+    public List<ClassPathEntry> named() throws IOException {
         if (isFolder()) {
             return List.of();
         }

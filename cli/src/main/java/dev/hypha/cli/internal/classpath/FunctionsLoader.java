@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Gives the user's functions their own versions of libraries that Hypha has too. It loads the user's jars, and then
 /// Hypha's libraries a second time, so that these link against the user's versions. Only the API is shared.
-final class FunctionsLoader extends URLClassLoader implements CopyableLoader {
+public final class FunctionsLoader extends URLClassLoader implements CopyableLoader {
     static {
         registerAsParallelCapable();
     }
@@ -28,7 +28,7 @@ final class FunctionsLoader extends URLClassLoader implements CopyableLoader {
     private final List<String> shared;
 
     /// @param others all entries of the class path that are not the user's
-    FunctionsLoader(List<ClassPathEntry> user, List<ClassPathEntry> others) throws MalformedURLException {
+    public FunctionsLoader(List<ClassPathEntry> user, List<ClassPathEntry> others) throws MalformedURLException {
         this(
                 Integer.toString(user.size()),
                 urls(Stream.concat(user.stream(), others.stream()).toList()));
@@ -74,7 +74,7 @@ final class FunctionsLoader extends URLClassLoader implements CopyableLoader {
     }
 
     /// Makes it the loader in which this thread, and those that it starts, find functions.
-    void install() {
+    public void install() {
         var _ = DriverManager.getDrivers(); // those for Hypha's own use, by the present context class loader
         Thread.currentThread().setContextClassLoader(this);
         Iterator<Driver> drivers = ServiceLoader.load(Driver.class, this).iterator();

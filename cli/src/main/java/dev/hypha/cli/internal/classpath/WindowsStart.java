@@ -60,6 +60,9 @@ public final class WindowsStart {
 
     /// Moves the values of the options into properties.
     static List<String> withoutClassPath(List<String> arguments, Properties properties) {
+        if (arguments.indexOf("run") == 0) { // it reads the option itself, and only before the program
+            return arguments;
+        }
         List<String> others = new ArrayList<>();
         for (Iterator<String> words = arguments.iterator(); words.hasNext(); ) {
             String word = words.next();

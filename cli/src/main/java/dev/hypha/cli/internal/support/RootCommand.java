@@ -25,6 +25,7 @@ public final class RootCommand extends Help {
                 .registerConverter(Path.class, text -> path(text, surroundings))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAllowSubcommandsAsOptionParameters(true) // a cluster may have the name of a command
+                .setExpandAtFiles(words.indexOf("run") != 0) // a program's arguments are its own
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler((wrong, _) -> {
                     CommandLine command = wrong.getCommandLine();

@@ -1,0 +1,100 @@
+package dev.hypha.cli.internal.run;
+
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.program.ProgramReader;
+import dev.hypha.cli.internal.run.program.RunCache;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.workers.Workers;
+import dev.hypha.cli.internal.support.Subcommand;
+import dev.hypha.cli.internal.support.Surroundings;
+import dev.hypha.spi.FileTrouble;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Reads the command line of `hypha run`, and starts a [Run].
+@Command(
+        name = "run",
+        description = "Runs a program with workers on this machine, on SSH hosts, or in a cluster.",
+        customSynopsis = "hypha run [OPTIONS] PROGRAM [ARGUMENTS...]",
+        sortOptions = false,
+        footer = {
+            "",
+            "Examples:",
+            "  hypha run Thumbnails.java photos small",
+            "  hypha run --ssh big-1,ann@big-2 --class-path 'lib/*' shop.jar",
+            "  hypha run --config hypha.yaml --deploy-key deploy.key shop.jar",
+            "",
+            "The program runs here, and reaches the workers by DistributedRuntime.open().",
+            "What they print, and a summary, go to standard error. docs/run.md is the guide.",
+            "Exit code: the program's; 1 if it could not start; 2: wrong usage."
+        })
+final class RunCommand extends Subcommand {
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "PROGRAM",
+            hideParamSyntax = true,
+            description =
+                    "One or more .java files, a jar, or a folder of classes or sources. All that follows goes to the program.")
+    private List<String> words = List.of();
+
+    @Option(
+            names = "--class-path",
+            paramLabel = "JARS",
+            description = "The program's libraries, as in a Java class path.")
+    private List<String> classPath = List.of();
+
+    @Option(names = "--main", paramLabel = "CLASS", description = "The class to run, if several have a main method.")
+    private @Nullable String mainClass;
+
+    @Option(names = "--console", description = "Serve the web console while the program runs.")
+    private boolean console;
+
+    @ArgGroup(validate = false, order = 1, heading = "%nWorkers that start and end with the program:%n")
+    private @Nullable WorkerOptions ownWorkers;
+
+    @ArgGroup(validate = false, order = 2, heading = "%nOr a cluster that runs already:%n")
+    private @Nullable ClusterOptions cluster;
+
+    RunCommand(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Messages messages = new Messages(System.err);
+        try {
+            RunCache cache = RunCache.open(surroundings().environment());
+            Workers workers = chooseWorkers(cache, messages);
+            ProgramWords given = ProgramWords.split(words);
+            Program program =
+                    new ProgramReader(cache, err()).read(given.files(), classPath, Optional.ofNullable(mainClass));
+            return new Run(program, workers, messages).execute(given.arguments(), console);
+        } catch (IOException e) {
+            throw LaunchException.ofProgram("the program's files cannot be prepared: " + e.getMessage() + " ("
+                    + FileTrouble.of(e) + "); if that is Hypha's cache, set XDG_CACHE_HOME to a folder with room");
+        }
+    }
+
+    private Workers chooseWorkers(RunCache cache, Messages messages) {
+        if (cluster != null && ownWorkers != null) {
+            throw wrong(
+                    "a running cluster has its own workers; give either its options, or those such as --ssh and --workers");
+        }
+        try {
+            return cluster != null
+                    ? cluster.workers(surroundings().environment(), messages)
+                    : Objects.requireNonNullElseGet(ownWorkers, WorkerOptions::new)
+                            .workers(cache, messages);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+}

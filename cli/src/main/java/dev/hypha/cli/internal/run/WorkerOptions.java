@@ -1,0 +1,91 @@
+package dev.hypha.cli.internal.run;
+
+import dev.hypha.cli.internal.run.program.RunCache;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.ssh.Shipment;
+import dev.hypha.cli.internal.run.ssh.SshHost;
+import dev.hypha.cli.internal.run.ssh.SshTarget;
+import dev.hypha.cli.internal.run.workers.Host;
+import dev.hypha.cli.internal.run.workers.LocalHost;
+import dev.hypha.cli.internal.run.workers.StartedWorkers;
+import dev.hypha.cli.internal.run.workers.Workers;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options for the workers that a run starts itself.
+final class WorkerOptions {
+    private static final int LOCAL_WORKERS = 2;
+    private static final int LOCAL_WORKERS_MAX = 64;
+    private static final int PORT_MAX = 65_535;
+
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            description = "How many share this machine (default: " + LOCAL_WORKERS + ").")
+    private @Nullable Integer count;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "HOSTS",
+            description = "Start one on each of these hosts instead, as in big-1,ann@big-2:2222.")
+    private List<String> hosts = List.of();
+
+    @Option(names = "--ssh-config", paramLabel = "FILE", description = "Use this file instead of ~/.ssh/config.")
+    private @Nullable Path sshConfig;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The TCP port of the worker on each host, for a firewall (default: any free one).")
+    private int port;
+
+    @Option(
+            names = {"-J", "--java-option"},
+            paramLabel = "OPTION",
+            description = "An option for their JVMs, as in -J-Xmx8g; repeat for more.")
+    private List<String> javaOptions = List.of();
+
+    @Option(
+            names = "--setting",
+            paramLabel = "NAME=VALUE",
+            description = "A setting for the program's NodeSetups; repeat for more.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    /// @throws IllegalArgumentException if the options do not fit together
+    Workers workers(RunCache cache, Messages messages) {
+        return new StartedWorkers(hosts.isEmpty() ? localHosts() : sshHosts(cache, messages), settings, messages);
+    }
+
+    private List<Host> localHosts() {
+        int workers = Objects.requireNonNullElse(count, LOCAL_WORKERS);
+        require(sshConfig == null && port == 0, "--ssh-config and --port need --ssh with the hosts");
+        require(
+                workers >= 1 && workers <= LOCAL_WORKERS_MAX,
+                "--workers must be 1 to " + LOCAL_WORKERS_MAX + ", was " + workers);
+        return IntStream.rangeClosed(1, workers)
+                .<Host>mapToObj(number -> new LocalHost("worker-" + number, workers, javaOptions))
+                .toList();
+    }
+
+    private List<Host> sshHosts(RunCache cache, Messages messages) {
+        require(count == null, "--workers is for this machine; with --ssh, name a host twice for two workers on it");
+        require(port >= 0 && port <= PORT_MAX, "--port must be 0 to " + PORT_MAX + ", was " + port);
+        Shipment shipment = new Shipment(cache);
+        return SshTarget.parse(String.join(",", hosts), Optional.ofNullable(sshConfig)).stream()
+                .<Host>map(target -> new SshHost(target, port, javaOptions, shipment, messages))
+                .toList();
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+/// `hypha run`. Start at [RunCommand], and then [Run].
+///
+/// The program runs in the JVM of the command, so its input, exit code and signals need no forwarding. Workers end by
+/// themselves when this JVM is gone.
+///
+/// | package | job |
+/// |---|---|
+/// | `program` | compiles, finds the jars, and calls `main` |
+/// | `workers` | starts workers and keeps them running, or uses those of a cluster |
+/// | `ssh` | brings a worker's files and Java to a host |
+/// | `worker` | the process of a worker |
+/// | `report` | what the user reads |
+@NullMarked
+package dev.hypha.cli.internal.run;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package dev.hypha.cli.internal.run.program;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.reflect.AccessFlag;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/// Reads the classes of a jar without loading them.
+final class JarClasses {
+    private JarClasses() {}
+
+    /// Their binary names, in order.
+    static List<String> withMainMethod(Path jar) throws IOException {
+        Set<String> names = new TreeSet<>();
+        forEach(jar, type -> {
+            if (type.methods().stream().anyMatch(JarClasses::isMain)) {
+                names.add(type.thisClass().asInternalName().replace('/', '.'));
+            }
+        });
+        return List.copyOf(names);
+    }
+
+    private static boolean isMain(MethodModel method) {
+        return method.methodName().equalsString("main")
+                && !method.flags().has(AccessFlag.PRIVATE)
+                && Set.of("()V", "([Ljava/lang/String;)V")
+                        .contains(method.methodType().stringValue());
+    }
+
+    /// The files of the classes that the jar uses and does not have, such as `org/slf4j/Logger.class`.
+    static Set<String> usedBy(Path jar) throws IOException {
+        Set<String> used = new HashSet<>();
+        Set<String> own = new HashSet<>();
+        forEach(jar, type -> {
+            own.add(type.thisClass().asInternalName() + ".class");
+            for (var constant : type.constantPool()) {
+                if (constant instanceof ClassEntry other
+                        && !other.asInternalName().startsWith("java/")) {
+                    used.add(other.asInternalName() + ".class");
+                }
+            }
+        });
+        used.removeAll(own);
+        return used;
+    }
+
+    private static void forEach(Path jar, Consumer<ClassModel> action) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                if (entry.getName().endsWith(".class")) {
+                    try (InputStream bytes = zip.getInputStream(entry)) {
+                        action.accept(ClassFile.of().parse(bytes.readAllBytes()));
+                    } catch (IllegalArgumentException e) {
+                        // It is damaged, or for a later Java. The JVM says so if the program needs it.
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.hypha.cli.internal.run.program;
+
+import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.cli.internal.classpath.ClassJars;
+import dev.hypha.spi.internal.AtomicFiles;
+import dev.hypha.spi.internal.NodeFolder;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/// The files that runs make on this machine: compiled programs, packed folders, and a Java for hosts. Each is in a
+/// folder with the hash of its inputs as the name, which is deleted after a month without use. Thread safe.
+public final class RunCache {
+    private static final Duration KEPT = Duration.ofDays(30);
+    private static final String WORK = "hypha-run";
+
+    private final Path root;
+    private final Path work;
+
+    /// Writes a file of the cache.
+    @FunctionalInterface
+    public interface Maker {
+        void write(Path file) throws IOException;
+    }
+
+    private RunCache(Path root, NodeFolder work) {
+        this.root = root;
+        this.work = work.path();
+        Runtime.getRuntime().addShutdownHook(new Thread(work::close, "hypha-run-cache"));
+    }
+
+    /// Opens the user's cache. If that cannot be written, the files last only for this run.
+    public static RunCache open(Map<String, String> environment) throws IOException {
+        String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        Path root = (caches.isBlank() ? Path.of(home, ".cache") : Path.of(caches))
+                .resolve("hypha", "run", "made")
+                .toAbsolutePath();
+        try {
+            Files.createDirectories(root, AtomicFiles.attributes(root, "rwx------"));
+            deleteUnused(root);
+            return new RunCache(root, NodeFolder.create(root, WORK));
+        } catch (IOException e) {
+            NodeFolder temporary = NodeFolder.create(Path.of(System.getProperty("java.io.tmpdir")), WORK);
+            return new RunCache(temporary.path(), temporary);
+        }
+    }
+
+    private static void deleteUnused(Path root) throws IOException {
+        Instant oldest = Instant.now().minus(KEPT);
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(root, "[0-9a-f]".repeat(64))) {
+            for (Path each : folders) {
+                if (Files.getLastModifiedTime(each).toInstant().isBefore(oldest)) {
+                    NodeFolder.deleteTree(each);
+                }
+            }
+        }
+    }
+
+    /// Returns a file, and makes it if it is missing.
+    ///
+    /// @param hash the SHA-256 of all that decides its content
+    public Path file(String hash, String name, Maker maker) throws IOException {
+        Path folder = root.resolve(hash);
+        if (!Files.exists(folder.resolve(name))) {
+            Path draft = newFolder().resolve(name);
+            maker.write(draft);
+            AtomicFiles.publish(draft, Files.createDirectories(folder).resolve(name));
+        }
+        return Files.setLastModifiedTime(folder, FileTime.from(Instant.now())).resolve(name);
+    }
+
+    /// Returns a jar itself, and packs a folder.
+    public Path asJar(Path entry) throws IOException {
+        if (!Files.isDirectory(entry)) {
+            return entry.toAbsolutePath().normalize();
+        }
+        Path packed = newFolder().resolve("classes.jar");
+        ClassJars.pack(entry.toRealPath(), packed);
+        return file(Digest.of(packed), "classes.jar", jar -> Files.move(packed, jar));
+    }
+
+    /// Creates a folder that lasts for this run.
+    public Path newFolder() throws IOException {
+        return Files.createTempDirectory(work, "part");
+    }
+}

@@ -1,0 +1,65 @@
+package dev.hypha.cli.internal.run.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.blobs.internal.transfer.Digest;
+import dev.hypha.cli.internal.classpath.ClassJars;
+import dev.hypha.cli.internal.classpath.ClassPathEntry;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/// Compiles sources into a jar, with javac and the annotation processors of Hypha and of the libraries. Sources that
+/// have not changed are not compiled again.
+record SourceCompiler(RunCache cache, PrintWriter output) {
+    Path compile(List<Path> sources, Collection<Path> libraries) throws IOException {
+        List<Path> classPath = Stream.concat(
+                        libraries.stream(), ClassPathEntry.ofThisJvm().stream().map(ClassPathEntry::path))
+                .toList();
+        String name = String.valueOf(sources.getFirst().getFileName()).replaceFirst("\\.java$", ".jar");
+        return cache.file(hashOf(sources, classPath), name, jar -> {
+            Path classes = cache.newFolder();
+            javac(sources, classPath, classes);
+            ClassJars.pack(classes, jar);
+        });
+    }
+
+    /// Reading all of the class path would take longer than compiling, so its files count by their size and time.
+    private static String hashOf(List<Path> sources, List<Path> classPath) throws IOException {
+        StringBuilder inputs = new StringBuilder(Runtime.version().toString());
+        for (Path each : sources) {
+            inputs.append('\n').append(each.getFileName()).append(' ').append(Digest.of(each));
+        }
+        for (Path entry : classPath) {
+            try (Stream<Path> files = Files.exists(entry) ? Files.walk(entry) : Stream.empty()) {
+                files.map(Path::toFile)
+                        .forEach(file -> inputs.append('\n').append(List.of(file, file.length(), file.lastModified())));
+            }
+        }
+        return Digest.of(UTF_8.encode(inputs.toString()));
+    }
+
+    private void javac(List<Path> sources, List<Path> classPath, Path classes) throws IOException {
+        ToolProvider javac = ToolProvider.findFirst("javac")
+                .orElseThrow(() -> LaunchException.ofProgram("the Java in " + System.getProperty("java.home")
+                        + " has no compiler; set JAVA_HOME to a JDK, or run a jar"));
+        List<String> arguments = new ArrayList<>(List.of("-g", "-parameters", "-proc:full", "-implicit:none"));
+        arguments.addAll(List.of("-cp", ClassPathEntry.join(classPath)));
+        arguments.addAll(
+                List.of("-d", classes.toString(), "-s", cache.newFolder().toString()));
+        sources.forEach(each -> arguments.add(each.toString()));
+        int exitCode = javac.run(output, output, arguments.toArray(String[]::new));
+        output.flush();
+        if (exitCode != 0) {
+            throw LaunchException.ofProgram(
+                    "the program does not compile; correct it, or name its other .java files and its --class-path");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.hypha.cli.internal.run.ssh;
+
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.cli.internal.run.workers.Host;
+import dev.hypha.transport.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A worker on another machine. One SSH connection brings the files that the host lacks, and then becomes the worker's
+/// input and output.
+///
+/// @param port the worker's; 0 for any free one
+public record SshHost(SshTarget target, int port, List<String> javaOptions, Shipment shipment, Messages messages)
+        implements Host {
+    @Override
+    public String name() {
+        return target.name();
+    }
+
+    @Override
+    public Host.Started start(Program program) throws IOException, InterruptedException {
+        RemoteShell shell = new RemoteShell(target);
+        try {
+            Shipment.Jars jars = shipment.jarsOf(program); // while ssh connects
+            shell.logIn();
+            String folder = shell.call("open_cache");
+            String own = shell.call("own_address");
+            String address = target.address(own);
+            sendMissing(shell, jars.all());
+            findOrSendJava(shell);
+            var _ = shell.call(
+                    "start_worker",
+                    WorkerMain.javaArguments(
+                            javaOptions, classPath(folder, jars.ofHypha()), ":", classPath(folder, jars.ofProgram())));
+            return new Host.Started(shell.process(), new Endpoint.Tcp(own, port), address);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            shell.process().destroy();
+            throw e;
+        }
+    }
+
+    private static String classPath(String folder, List<ShippedFile> jars) {
+        return jars.stream().map(jar -> folder + "/" + jar.name()).collect(Collectors.joining(":"));
+    }
+
+    /// A file with the wrong size was cut off by a crash of the host.
+    private void sendMissing(RemoteShell shell, List<ShippedFile> files) throws IOException, InterruptedException {
+        String present =
+                " " + shell.call("sizes", files.stream().map(ShippedFile::name).toList()) + " ";
+        List<ShippedFile> missing = files.stream()
+                .filter(file -> !present.contains(" " + file.bytes() + " " + file.name() + " "))
+                .toList();
+        if (!missing.isEmpty()) {
+            messages.say(name(), "sending " + ShippedFile.describe(missing));
+        }
+        for (ShippedFile each : missing) {
+            shell.upload(each);
+        }
+    }
+
+    private void findOrSendJava(RemoteShell shell) throws IOException, InterruptedException {
+        String version = Integer.toString(Runtime.version().feature());
+        if (!shell.call("find_java", version, LinkedJava.name()).isEmpty()) {
+            return;
+        }
+        String system = shell.call("system");
+        if (!LinkedJava.runsOn(system)) {
+            throw LaunchException.ofWorker("it has no Java " + version + ", and this machine's does not run on "
+                    + system + "; install one there");
+        }
+        messages.say(name(), "has no Java " + version + ", and gets a copy of this machine's");
+        ShippedFile java = shipment.java();
+        sendMissing(shell, List.of(java));
+        var _ = shell.call("unpack_java", java.name(), LinkedJava.name());
+    }
+}

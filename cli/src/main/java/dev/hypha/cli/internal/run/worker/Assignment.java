@@ -1,0 +1,58 @@
+package dev.hypha.cli.internal.run.worker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.security.pem.Passphrase;
+import dev.hypha.security.pem.Pem;
+import dev.hypha.security.pem.PemKeys;
+import dev.hypha.security.tls.TlsCredentials;
+import dev.hypha.transport.Endpoint;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a worker needs to start. It travels on standard input, so the key is in no file and no list of processes.
+///
+/// @param credentials also give the names of the worker and of its cluster
+/// @param address the one at which others reach its host
+/// @param settings for the program's setups
+public record Assignment(TlsCredentials credentials, Endpoint listen, String address, Map<String, String> settings) {
+    private static final String SOURCE = "the worker's input";
+
+    /// One line. Both ends have the same jars, so it needs no version.
+    public String line() {
+        List<String> fields = new ArrayList<>(List.of(
+                PemKeys.text(credentials.key()),
+                Pem.text(credentials.chain()),
+                Pem.text(List.copyOf(credentials.roots())),
+                listen.toString(),
+                address));
+        settings.forEach((name, value) -> fields.addAll(List.of(name, value)));
+        return fields.stream().map(each -> URLEncoder.encode(each, UTF_8)).collect(Collectors.joining(" "));
+    }
+
+    static Assignment parse(String line) {
+        Iterator<String> fields = Stream.of(line.split(" ", -1))
+                .map(each -> URLDecoder.decode(each, UTF_8))
+                .iterator();
+        TlsCredentials credentials = new TlsCredentials(
+                PemKeys.parse(SOURCE, fields.next().getBytes(UTF_8), Passphrase.NONE),
+                Pem.certificates(SOURCE, fields.next().getBytes(UTF_8)),
+                Set.copyOf(Pem.certificates(SOURCE, fields.next().getBytes(UTF_8))),
+                List.of());
+        Endpoint listen = Endpoint.parse(fields.next());
+        String address = fields.next();
+        Map<String, String> settings = new HashMap<>();
+        while (fields.hasNext()) {
+            settings.put(fields.next(), fields.next());
+        }
+        return new Assignment(credentials, listen, address, settings);
+    }
+}

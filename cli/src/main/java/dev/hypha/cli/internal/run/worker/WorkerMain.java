@@ -1,0 +1,164 @@
+package dev.hypha.cli.internal.run.worker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.ThrowableData;
+import dev.hypha.cli.internal.classpath.ClassPathCheck;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.core.TaskInfo;
+import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.ErrorGuard;
+import dev.hypha.transport.Endpoint;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// A worker that lives as long as its standard input does. The lines there are:
+///
+/// 1. its [Assignment], which it answers with [#READY] and its port;
+/// 2. the endpoints of all workers, at least once in each [#HEARTBEAT];
+/// 3. [#FINISH], if the program has returned.
+///
+/// It ends at the end of its input, and when that falls silent, as on a link that hangs.
+public final class WorkerMain {
+    public static final String READY = "hypha-run: ready at port ";
+    public static final String FINISH = "finish";
+    public static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+    /// How long detached calls may go on after [#FINISH].
+    public static final Duration FINISH_MAX = Duration.ofSeconds(10);
+
+    /// How long setups and shutdown hooks may take at the end.
+    public static final Duration CLOSING_MAX = Duration.ofSeconds(3);
+
+    /// Counted, not timed, so that a pause of this JVM does not look like silence.
+    private static final int MISSED_HEARTBEATS_MAX = Integer.getInteger("hypha.run.missed-heartbeats", 20);
+
+    private static final Duration FINISH_PAUSE = Duration.ofMillis(20);
+
+    private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    private final AtomicInteger missedHeartbeats = new AtomicInteger();
+    private final CompletableFuture<String> assignment = new CompletableFuture<>();
+    private final WorkerList workers = new WorkerList();
+    private volatile Optional<ClusterRuntime> node = Optional.empty();
+
+    private WorkerMain() {}
+
+    /// The arguments of `java` that start a worker.
+    public static List<String> javaArguments(
+            List<String> options, String hyphaJars, String separator, String programJars) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Djava.awt.headless=true",
+                "-Dstdout.encoding=UTF-8",
+                "-Dstderr.encoding=UTF-8",
+                "-D" + ClassPathCheck.GIVEN + "=" + programJars));
+        arguments.addAll(options);
+        arguments.addAll(List.of("-cp", hyphaJars + separator + programJars, WorkerMain.class.getName()));
+        return arguments;
+    }
+
+    public static void main(String[] arguments) {
+        new WorkerMain().run();
+    }
+
+    private void run() {
+        System.setIn(InputStream.nullInputStream()); // no function may take the heartbeats
+        new BackgroundLoop(Thread.ofPlatform().name("hypha-run-input"), this::readLine).start();
+        new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();
+        try {
+            ClassPathCheck.atStart(List.of("worker"));
+            RunLog.setUp();
+            ClusterRuntime started = start(Assignment.parse(assignment.join()));
+            node = Optional.of(started);
+            ErrorGuard.whenFatal((_, _) -> end(1));
+            System.out.println(READY + ((Endpoint.Tcp) started.endpoint().orElseThrow()).port());
+        } catch (RuntimeException | Error e) {
+            System.err.println(
+                    String.valueOf(e.getMessage()).startsWith("HYP-")
+                            ? e.getMessage()
+                            : ThrowableData.of(e).stackTrace());
+            end(1);
+        }
+    }
+
+    private ClusterRuntime start(Assignment given) {
+        ClusterRuntimeBuilder builder = workers.newMember(given.credentials())
+                .listen(given.listen())
+                .advertise(new Endpoint.Tcp(given.address(), 0).toString())
+                .policy(RunPolicy.get())
+                .setupsOnClassPath();
+        given.settings().forEach(builder::setting);
+        return builder.start();
+    }
+
+    private Duration readLine() throws IOException, InterruptedException {
+        @Nullable String line = input.readLine();
+        missedHeartbeats.set(0);
+        if (line == null) {
+            end(0);
+        } else if (line.equals(FINISH)) {
+            awaitDetachedCalls();
+            end(0);
+        } else if (!assignment.complete(line)) {
+            workers.read(line);
+        }
+        return Duration.ZERO;
+    }
+
+    private Duration countSilence() {
+        if (missedHeartbeats.incrementAndGet() > MISSED_HEARTBEATS_MAX) {
+            end(1);
+        }
+        return HEARTBEAT;
+    }
+
+    /// Not a drain, which would hand waiting calls to workers that end too.
+    private void awaitDetachedCalls() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (node.stream()
+                .flatMap(it -> it.tasks().stream())
+                .anyMatch(task -> task.state() != TaskInfo.State.STOPPING)) {
+            if (System.nanoTime() - begun > FINISH_MAX.toNanos()) {
+                System.err.println("calls still run " + Durations.text(FINISH_MAX)
+                        + " after the program, and are cut off; join them");
+                return;
+            }
+            Thread.sleep(FINISH_PAUSE);
+        }
+    }
+
+    /// Closes on another thread, because code of the program may hang, and so may printing to a dead link.
+    private void end(int exitCode) {
+        try {
+            Thread.ofPlatform()
+                    .name("hypha-run-end")
+                    .start(() -> {
+                        node.ifPresent(ClusterRuntime::kill);
+                        killChildren();
+                        System.exit(exitCode);
+                    })
+                    .join(CLOSING_MAX);
+            killChildren();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            Runtime.getRuntime().halt(exitCode);
+        }
+    }
+
+    private static void killChildren() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.hypha.cli.internal.run.workers;
+
+import dev.hypha.NodeId;
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.report.WorkerOutput;
+import dev.hypha.cli.internal.run.worker.RunLog;
+import dev.hypha.cluster.ClusterConfig;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.cluster.ClusterRuntimeBuilder;
+import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.core.internal.bridge.OutputBuffer;
+import dev.hypha.spi.RuntimeListener;
+import dev.hypha.transport.TransportException;
+import dev.hypha.units.UnitsCatalogue;
+import dev.hypha.units.internal.TemporaryUnit;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// The workers of a cluster that runs already. They get the program as a [TemporaryUnit], from a client of its own,
+/// because the program may close its clients and open others.
+public final class ClusterWorkers implements Workers, TemporaryUnit.Listener {
+    private final ClusterConfig config;
+    private final KeyPair deployKey;
+    private final Messages messages;
+    private final Map<String, WorkerOutput> outputs = new ConcurrentSkipListMap<>();
+    private volatile Optional<ClusterRuntime> owner = Optional.empty();
+    private volatile Optional<TemporaryUnit> unit = Optional.empty();
+
+    public ClusterWorkers(ClusterConfig config, KeyPair deployKey, Messages messages) {
+        this.config = config;
+        this.deployKey = deployKey;
+        this.messages = messages;
+    }
+
+    @Override
+    public void start(Program program, RuntimeListener listener) throws InterruptedException {
+        RunLog.setUp();
+        try {
+            owner = Optional.of(onlyConnecting().functions(new UnitsCatalogue()).start());
+        } catch (IllegalArgumentException | IllegalStateException | TransportException e) {
+            throw LaunchException.ofAllWorkers("the cluster cannot be used: " + e.getMessage());
+        }
+        unit = owner.map(client -> new TemporaryUnit(client, program.jars(), deployKey, this));
+        if (!unit.orElseThrow().start()) {
+            throw LaunchException.ofAllWorkers(
+                    "no worker has taken the code, so the program does not run; the lines above say why");
+        }
+        messages.say("running on " + String.join(", ", outputs.keySet()) + " as the unit "
+                + unit.orElseThrow().version());
+    }
+
+    @Override
+    public ClusterRuntime connect(Program program, RuntimeListener listener) {
+        boolean isOfWorker = config.network().listen().isPresent();
+        ClusterRuntimeBuilder builder = isOfWorker
+                ? onlyConnecting()
+                : ClusterRuntime.builder().config(config).replica();
+        ClusterRuntime client = builder.listener(listener).start();
+        NodeBridge.of(client)
+                .units()
+                .route(program.classes(), unit.orElseThrow().version());
+        return client;
+    }
+
+    /// A client without the ports and stores of the configuration, which can be opened only once. If that is the
+    /// configuration of a worker, the worker is a peer.
+    private ClusterRuntimeBuilder onlyConnecting() {
+        ClusterConfig.Network network = config.network();
+        ClusterRuntimeBuilder builder = ClusterRuntime.builder()
+                .replica()
+                .peers(network.peers())
+                .peers(network.advertise().or(network::listen).stream().toList())
+                .connectTimeout(network.connectTimeout());
+        network.discovery().forEach(way -> builder.discovery(way::create));
+        config.tls()
+                .ifPresentOrElse(
+                        tls -> builder.security(tls.open()),
+                        () -> builder.cluster(config.identity().cluster()));
+        return network.insecure() ? builder.insecure() : builder;
+    }
+
+    @Override
+    public void loaded(NodeId worker) {
+        outputs.putIfAbsent(worker.name(), new WorkerOutput(worker.name(), messages));
+    }
+
+    @Override
+    public void refused(NodeId worker, String why) {
+        messages.say(worker.name(), why);
+    }
+
+    @Override
+    public void printed(NodeId worker, OutputBuffer.Printed output) {
+        Objects.requireNonNull(outputs.get(worker.name())).show(output);
+    }
+
+    @Override
+    public void end(boolean hasReturned) {
+        unit.ifPresent(TemporaryUnit::close);
+        owner.ifPresent(client -> client.drain(Duration.ZERO));
+        outputs.values().forEach(WorkerOutput::end);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.hypha.cli.internal.run.workers;
+
+import dev.hypha.cli.internal.classpath.ClassPathEntry;
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.worker.WorkerMain;
+import dev.hypha.transport.Endpoint;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A worker on this machine.
+///
+/// @param workers how many divide its processors, and half of its memory
+public record LocalHost(String name, int workers, List<String> javaOptions) implements Host {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    @Override
+    public Host.Started start(Program program) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(WorkerMain.javaArguments(
+                options(),
+                System.getProperty("java.class.path"),
+                File.pathSeparator,
+                ClassPathEntry.join(program.jars())));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // Those are for the program. The port of a debugger, for one, can be opened only once.
+        builder.environment().remove("JDK_JAVA_OPTIONS");
+        return new Host.Started(builder.start(), new Endpoint.Tcp(LOOPBACK, 0), LOOPBACK);
+    }
+
+    private List<String> options() {
+        List<String> options = new ArrayList<>();
+        options.add(
+                "-XX:ActiveProcessorCount=" + Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers));
+        options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
+        @Nullable String classCache = System.getProperty("hypha.aot.cache");
+        if (classCache != null) {
+            options.addAll(List.of("-XX:AOTCache=" + classCache, "-Xlog:aot*=off", "-Xlog:cds*=off"));
+        }
+        options.addAll(javaOptions);
+        return options;
+    }
+}

@@ -1,0 +1,128 @@
+package dev.hypha.cli.internal.run.workers;
+
+import dev.hypha.NodeInfo;
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.RunLog;
+import dev.hypha.cli.internal.run.worker.WorkerList;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.security.SpiffeId;
+import dev.hypha.spi.RuntimeListener;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// Workers that start and end with the program, one on each [Host]. They start in parallel.
+public final class StartedWorkers implements Workers {
+    private static final Duration CONNECTING_MAX = Duration.ofSeconds(20);
+    private static final Duration CONNECTING_PAUSE = Duration.ofMillis(5);
+
+    private final List<Host> hosts;
+    private final Map<String, String> settings;
+    private final Messages messages;
+    private final RunAuthority authority = new RunAuthority();
+    private final WorkerList list = new WorkerList();
+    private final List<Supervisor> supervisors = new CopyOnWriteArrayList<>();
+
+    /// The program's first client, which starts while the workers do.
+    private final AtomicReference<@Nullable ClusterRuntime> prepared = new AtomicReference<>();
+
+    public StartedWorkers(List<Host> hosts, Map<String, String> settings, Messages messages) {
+        this.hosts = hosts;
+        this.settings = settings;
+        this.messages = messages;
+    }
+
+    @Override
+    public void start(Program program, RuntimeListener listener) throws InterruptedException {
+        for (Host host : hosts) {
+            supervisors.add(new Supervisor(host, program, started -> assign(host, started), list, messages));
+        }
+        supervisors.forEach(Supervisor::start);
+        RunLog.setUp();
+        ClusterRuntime client = newClient(listener);
+        prepared.set(client);
+        for (Supervisor each : supervisors) {
+            each.awaitFirstAttempt();
+        }
+        supervisors.forEach(Supervisor::heartbeat);
+        List<String> connected = awaitConnections(client);
+        if (connected.size() < running().size()) {
+            client.connectionProblems().forEach(messages::say);
+        }
+        if (connected.isEmpty()) {
+            throw LaunchException.ofAllWorkers(
+                    "no worker has started, so the program does not run; the lines above say why");
+        }
+        messages.say("running on " + String.join(", ", connected)
+                + (connected.size() < hosts.size()
+                        ? " (" + connected.size() + " of " + hosts.size() + " workers)"
+                        : ""));
+    }
+
+    private Assignment assign(Host host, Host.Started started) {
+        return new Assignment(
+                authority.issue(SpiffeId.Role.NODE, host.name()), started.listen(), started.address(), settings);
+    }
+
+    @Override
+    public ClusterRuntime connect(Program program, RuntimeListener listener) {
+        @Nullable ClusterRuntime client = prepared.getAndSet(null);
+        if (client == null) {
+            client = newClient(listener);
+            try {
+                var _ = awaitConnections(client);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // its calls wait for the connections instead
+            }
+        }
+        return client;
+    }
+
+    private ClusterRuntime newClient(RuntimeListener listener) {
+        return list.newMember(authority.issue(SpiffeId.Role.CLIENT, "program"))
+                .replica()
+                .listener(listener)
+                .connectInBackground()
+                .start();
+    }
+
+    /// Lets the first calls of a client see all workers.
+    ///
+    /// @return those that it has reached
+    private List<String> awaitConnections(ClusterRuntime client) throws InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            List<String> connected = client.nodes().stream()
+                    .filter(node -> node.runsCalls() && node.state() == NodeInfo.State.ACTIVE)
+                    .map(node -> node.id().name())
+                    .toList();
+            if (connected.containsAll(running()) || System.nanoTime() - begun > CONNECTING_MAX.toNanos()) {
+                return connected;
+            }
+            Thread.sleep(CONNECTING_PAUSE);
+        }
+    }
+
+    private List<String> running() {
+        return supervisors.stream()
+                .filter(Supervisor::isRunning)
+                .map(Supervisor::name)
+                .toList();
+    }
+
+    @Override
+    public void end(boolean hasReturned) {
+        try (ExecutorService threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+            supervisors.forEach(each -> threads.execute(() -> each.end(hasReturned)));
+        }
+    }
+}

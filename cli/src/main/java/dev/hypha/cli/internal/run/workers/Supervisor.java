@@ -1,0 +1,124 @@
+package dev.hypha.cli.internal.run.workers;
+
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.cli.internal.run.report.Messages;
+import dev.hypha.cli.internal.run.report.WorkerOutput;
+import dev.hypha.cli.internal.run.worker.Assignment;
+import dev.hypha.cli.internal.run.worker.WorkerList;
+import dev.hypha.spi.internal.BackgroundLoop;
+import dev.hypha.transport.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+
+/// Keeps one worker running on a host: it starts the worker, waits for its end, and starts the next.
+final class Supervisor {
+    /// Ctrl-C reaches the workers before this JVM begins to end, and is no loss to report.
+    private static final Duration BEFORE_REPORT = Duration.ofMillis(300);
+
+    private final Host host;
+    private final Program program;
+    private final Function<Host.Started, Assignment> assignments;
+    private final WorkerList list;
+    private final Messages messages;
+    private final WorkerOutput output;
+    private final BackgroundLoop loop =
+            new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-run-host"), this::attempt);
+    private final CountDownLatch firstAttempt = new CountDownLatch(1);
+    private volatile Optional<WorkerProcess> worker = Optional.empty();
+    private volatile boolean isRunning;
+
+    // Used only by the loop.
+    private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15), new SplittableRandom());
+    private boolean hasRun;
+    private String lastProblem = "";
+
+    Supervisor(
+            Host host,
+            Program program,
+            Function<Host.Started, Assignment> assignments,
+            WorkerList list,
+            Messages messages) {
+        this.host = host;
+        this.program = program;
+        this.assignments = assignments;
+        this.list = list;
+        this.messages = messages;
+        output = new WorkerOutput(host.name(), messages);
+    }
+
+    void start() {
+        loop.start();
+    }
+
+    void awaitFirstAttempt() throws InterruptedException {
+        firstAttempt.await();
+    }
+
+    String name() {
+        return host.name();
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    private Duration attempt() throws InterruptedException {
+        try {
+            int exitCode = startWorker().awaitEnd();
+            isRunning = false;
+            report("the worker is lost (exit code " + exitCode + "), and starts again when its host answers");
+            pauses.reset();
+            return pauses.next();
+        } catch (LaunchException e) {
+            worker.ifPresent(it -> it.end(false));
+            report(String.valueOf(e.getMessage()));
+            return hasRun || e.mayPass() ? pauses.next() : BackgroundLoop.END;
+        } finally {
+            firstAttempt.countDown();
+        }
+    }
+
+    private WorkerProcess startWorker() throws InterruptedException {
+        Host.Started started;
+        try {
+            started = host.start(program);
+        } catch (IOException e) {
+            throw LaunchException.ofWorker("the worker cannot be started from this machine: " + e.getMessage());
+        }
+        WorkerProcess process = new WorkerProcess(started.process(), output, list);
+        worker = Optional.of(process);
+        list.put(name(), process.start(assignments.apply(started)).toString());
+        if (firstAttempt.getCount() == 0) {
+            messages.say(name(), hasRun ? "the worker is back" : "the worker has joined");
+        }
+        hasRun = true;
+        isRunning = true;
+        lastProblem = "";
+        firstAttempt.countDown();
+        return process;
+    }
+
+    private void report(String problem) throws InterruptedException {
+        Thread.sleep(BEFORE_REPORT);
+        if (!problem.equals(lastProblem)) {
+            messages.say(name(), problem);
+        }
+        lastProblem = problem;
+    }
+
+    /// Sends the list of workers now.
+    void heartbeat() {
+        worker.ifPresent(WorkerProcess::heartbeat);
+    }
+
+    void end(boolean hasReturned) {
+        loop.close();
+        worker.ifPresent(it -> it.end(hasReturned));
+        output.end();
+    }
+}

@@ -1,0 +1,22 @@
+package dev.hypha.cli.internal.run.workers;
+
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cluster.ClusterRuntime;
+import dev.hypha.spi.RuntimeListener;
+
+/// Where the functions of a run execute.
+public interface Workers {
+    /// Returns when each worker has the program's code, or has failed. It reports each failure.
+    ///
+    /// @param listener the one of [#connect], for a client that is started in advance
+    /// @throws dev.hypha.cli.internal.run.report.LaunchException if all have failed
+    void start(Program program, RuntimeListener listener) throws InterruptedException;
+
+    /// Returns a new client whose calls go to these workers.
+    ClusterRuntime connect(Program program, RuntimeListener listener);
+
+    /// Shows the last output, and leaves nothing of the run on the workers. May be called during [#start].
+    ///
+    /// @param hasReturned whether the program has ended normally, so that its detached calls may finish
+    void end(boolean hasReturned);
+}

@@ -1,0 +1,99 @@
+# shellcheck shell=sh
+# What `hypha run` does on a host, in any POSIX shell. RemoteShell sends this text, and then calls its functions. Each
+# answers with a line, or ends the shell. The braces make the shell read all of it before it answers.
+{
+    exec 2>&1 3<&0
+
+    answer() { printf 'hypha-run: %s\n' "$*"; }
+    fail() { printf '%s\n' "$*"; exit 1; }
+    cannot_write() { fail "make room in $cache, or set XDG_CACHE_HOME on the host to a folder that can be written"; }
+
+    system() { answer "$(uname -sm)"; }
+
+    own_address() {
+        set -- ${SSH_CONNECTION:-}
+        [ $# -eq 4 ] || fail 'SSH_CONNECTION is not set, so its address is unknown; keep that variable in login scripts'
+        answer "$3"
+    }
+
+    # The names of all that Hypha puts there begin with 32 hexadecimal digits. What no run has used for a month goes.
+    open_cache() {
+        cache="${XDG_CACHE_HOME:-$HOME/.cache}/hypha/run/received"
+        case $cache in *:*) fail "Java cannot read $cache because of the colon; set XDG_CACHE_HOME on the host" ;; esac
+        (umask 077 && mkdir -p "$cache") || cannot_write
+        digits='[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]'
+        find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -mtime +30 -exec rm -rf {} +
+        draft='' receiver=''
+        watch_for_silence </dev/null >/dev/null 2>&1 3<&- &
+        watcher=$!
+        trap 'kill $watcher $receiver 2>/dev/null; rm -rf "$draft"' EXIT
+        trap 'exit 1' HUP PIPE TERM
+        answer "$cache"
+    }
+
+    # On a link that hangs, sshd may keep this shell for hours. So it ends after two minutes without a new byte.
+    watch_for_silence() {
+        seconds=0 before=''
+        while [ $seconds -lt 120 ]; do
+            sleep 1
+            kill -0 $$ || return
+            now=$(ls -ln "$cache" | cksum)
+            [ "$now" = "$before" ] && seconds=$((seconds + 1)) || seconds=0
+            before=$now
+        done
+        kill $$
+    }
+
+    # sizes NAME...: the size and the name of each that is there.
+    sizes() { answer $(cd "$cache" && { touch -c "$@"; wc -c "$@"; } 2>/dev/null); }
+
+    # Hosts may share a home, so the number of the process is not enough.
+    name_draft() { draft="$cache/$1.$(uname -n).$$"; }
+
+    # receive NAME BYTES: answers when the bytes may come, and again when they are stored.
+    receive() {
+        name_draft "$1"
+        answer
+        head -c "$2" <&3 >"$draft" & # in the background, because only `wait` lets a trap run at once
+        receiver=$!
+        wait $receiver && [ $(wc -c <"$draft") -eq "$2" ] && mv -f "$draft" "$cache/$1" || cannot_write
+        receiver=''
+        answer
+    }
+
+    # find_java VERSION FOLDER: the home of that version or a later one, or nothing. FOLDER is that of unpack_java.
+    find_java() {
+        touch -c "$cache/$2"
+        for java in "${JAVA_HOME:-}" "$cache/$2" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
+            /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+            is_java "$1" && answer "$java" && return
+        done
+        java=$(java -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p')
+        is_java "$1" && answer "$java" || answer
+    }
+
+    is_java() {
+        [ -x "$java/bin/java" ] && [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$java/release")" -ge "$1" ]
+    } 2>/dev/null
+
+    # unpack_java ARCHIVE FOLDER
+    unpack_java() {
+        name_draft "$2"
+        java="$cache/$2"
+        mkdir -p "$draft/$2" && tar -xzomf "$cache/$1" -C "$draft/$2" || cannot_write
+        "$draft/$2/bin/java" -version </dev/null || fail 'the Java that was sent does not run there; install one'
+        mv "$draft/$2" "$cache" || [ -x "$java/bin/java" ] || cannot_write # another run may have been faster
+        rm -rf "$draft"
+        answer
+    }
+
+    # start_worker ARGUMENT...: the worker takes over the input and the output, and watches for silence itself.
+    start_worker() {
+        kill $watcher
+        wait $watcher 2>/dev/null
+        answer
+        exec "$java/bin/java" "$@" 3<&-
+    }
+
+    answer
+}

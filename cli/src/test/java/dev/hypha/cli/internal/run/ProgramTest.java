@@ -1,0 +1,133 @@
+package dev.hypha.cli.internal.run;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.cli.internal.classpath.ClassJars;
+import dev.hypha.cli.internal.run.program.MainMethod;
+import dev.hypha.cli.internal.run.program.Program;
+import dev.hypha.cli.internal.run.program.ProgramReader;
+import dev.hypha.cli.internal.run.program.RunCache;
+import dev.hypha.cli.internal.run.program.WorkerJars;
+import dev.hypha.cli.internal.run.report.LaunchException;
+import dev.hypha.testkit.internal.Fixtures;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From the files of a command line to a main method, without workers.
+class ProgramTest {
+    private final StringWriter compiler = new StringWriter();
+
+    @TempDir
+    Path folder;
+
+    private RunCache cache() throws IOException {
+        return RunCache.open(Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()));
+    }
+
+    private Program read(Path... files) throws IOException {
+        return new ProgramReader(cache(), new PrintWriter(compiler)).read(List.of(files), List.of(), Optional.empty());
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private LaunchException refusal(Path file) {
+        return assertThrows(LaunchException.class, () -> read(file));
+    }
+
+    @Test
+    void aCompileErrorReadsLikeThatOfJavac() throws IOException {
+        assertHas(refusal(write("Bad.java", "class Bad {\n  int a = \"\";\n}")), "does not compile");
+        assertHas(compiler, "Bad.java:2: error: incompatible types", "  int a = \"\";", "          ^", "1 error");
+    }
+
+    @Test
+    void aFunctionInACompactSourceFileIsToldToDeclareAClass() throws IOException {
+        refusal(write(
+                "Compact.java",
+                "@dev.hypha.annotations.DistributedFunction static int one() { return 1; } void main() {}"));
+        assertHas(compiler, "declare a class");
+    }
+
+    @Test
+    void aProgramEndsWithItsLastThreadAndFailsIfItThrows() throws Exception {
+        MainMethod main = MainMethod.of(read(write("Late.java", """
+                void main(String[] arguments) {
+                    Path file = Path.of(arguments[0]);
+                    Thread main = Thread.currentThread();
+                    Thread.ofPlatform().daemon(false).start(new FutureTask<>(() -> {
+                        main.join();
+                        return Files.createFile(file);
+                    }));
+                }""")));
+
+        assertTrue(main.run(List.of(folder.resolve("late").toString())));
+        assertTrue(Files.exists(folder.resolve("late")));
+        assertFalse(main.run(List.of()));
+    }
+
+    @Test
+    void theMainClassIsThatOfTheFirstSourceOrOfTheManifest() throws IOException {
+        Path one = write("src/One.java", "package shop; class One { void main() {} }");
+        Program sources = read(write("src/Two.java", "package shop; class Two { void main() {} }"), one);
+        assertEquals("shop.Two", sources.mainClass());
+        Fixtures.unpack(sources.jars().getFirst(), folder.resolve("classes"));
+        assertHas(refusal(folder.resolve("classes")), "shop.One, shop.Two; choose one with --main");
+
+        Path library = Files.copy(sources.jars().getFirst(), folder.resolve("library.jar"));
+        write("thin/META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nMain-Class: shop.One\nClass-Path: library.jar\n");
+        Path jar = Path.of(ClassJars.pack(folder.resolve("thin"), folder.resolve("thin.jar")));
+        assertEquals(List.of(jar, library), read(jar).jars());
+        assertEquals("shop.One", MainMethod.of(read(jar)).type().getName());
+    }
+
+    @Test
+    void whatIsNoProgramIsRefused() throws IOException {
+        assertHas(refusal(folder.resolve("Gone.java")), "Gone.java does not exist");
+        assertHas(refusal(write("notes/a.txt", "text")), "a.txt is no jar");
+        assertHas(refusal(folder.resolve("notes")), "has no main method");
+    }
+
+    @Test
+    void hostsGetOnlyTheLibrariesThatTheProgramUses() throws IOException {
+        Program program =
+                read(write("Json.java", "void main() { new com.fasterxml.jackson.databind.ObjectMapper(); }"));
+        String jars = WorkerJars.of(program, cache()).toString();
+
+        assertHas(jars, "fory-core", "jackson-databind", "jackson-core", "jackson-annotations");
+        assertFalse(jars.matches(".*(duckdb|rocksdb|awssdk|jetbrains|bcprov).*"), jars);
+    }
+
+    @Test
+    void theCacheMakesAFileOnceAndDeletesOnlyItsOwnOldOnes() throws IOException {
+        Path old = cache().file("a".repeat(64), "file", Files::createFile);
+        assertEquals(old, cache().file("a".repeat(64), "file", _ -> Assertions.fail("it exists")));
+        Path fresh = cache().file("b".repeat(64), "file", Files::createFile);
+        Path foreign = write("cache/hypha/run/made/notes", "mine");
+        Files.setLastModifiedTime(foreign, FileTime.fromMillis(0));
+        Files.setLastModifiedTime(old.getParent(), FileTime.fromMillis(0));
+
+        cache();
+
+        assertEquals(
+                List.of(fresh, foreign),
+                Stream.of(old, fresh, foreign).filter(Files::exists).toList());
+    }
+}

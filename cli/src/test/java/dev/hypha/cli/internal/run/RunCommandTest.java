@@ -1,0 +1,74 @@
+package dev.hypha.cli.internal.run;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.cli.internal.run.ssh.SshTarget;
+import dev.hypha.cli.internal.support.RootCommand;
+import dev.hypha.cli.internal.support.Surroundings;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Command lines that start nothing.
+class RunCommandTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            --workers 2                          | PROGRAM
+            --workers 0 A.java                   | --workers must be 1 to 64, was 0
+            --wrokers 2 A.java                   | Unknown option
+            --port 7101 A.java                   | need --ssh
+            --ssh a --workers 2 A.java           | name a host twice
+            --ssh=-v A.java                      | '-v' is no host
+            --ssh a;b A.java                     | 'a;b' is no host
+            --ssh a --deploy-key k A.java        | has its own workers
+            --config hypha.yaml A.java           | add --deploy-key
+            --deploy-key k A.java                | needs a cluster
+            """)
+    void wrongUsageIsExplained(String line, String message, @TempDir Path home) {
+        List<String> words = List.of(("run " + line).split(" "));
+        Surroundings surroundings = new Surroundings(
+                InstantSource.system(),
+                new SecureRandom(),
+                _ -> Optional.empty(),
+                home,
+                Map.of("HOME", home.toString()));
+        StringWriter errors = new StringWriter();
+
+        int exitCode = RootCommand.of(List.of(new RunGroup()), surroundings, words)
+                .setErr(new PrintWriter(errors))
+                .execute(words.toArray(String[]::new));
+
+        assertHas(errors, message);
+        assertEquals(2, exitCode);
+    }
+
+    @Test
+    void hostsHaveUsersPortsAndDistinctNames() {
+        assertEquals(
+                List.of(
+                        new SshTarget("big", List.of("big")),
+                        new SshTarget("big-2", List.of("-p", "2222", "ann@big")),
+                        new SshTarget("__1", List.of("::1"))),
+                SshTarget.parse("big, ann@big:2222,[::1]", Optional.empty()));
+    }
+
+    @Test
+    void sourcesEndAtTheFirstOtherWord() {
+        assertEquals(
+                new ProgramWords(List.of(Path.of("A.java"), Path.of("B.java")), List.of("C.java")),
+                ProgramWords.split(List.of("A.java", "B.java", "--", "C.java")));
+        assertEquals(
+                new ProgramWords(List.of(Path.of("a.jar")), List.of("B.java")),
+                ProgramWords.split(List.of("a.jar", "B.java")));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.hypha.distribution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Uses the archive's `hypha run` in an empty folder, and ends all processes after each test.
+@Tag("process")
+@EnabledOnOs(OS.LINUX)
+abstract class RunFixture {
+    static final Path PRIMES = Programs.HOME.resolve("samples/scripts/Primes.java");
+    static final Path PROBE = program("Probe.java");
+    static final String PRIMES_RESULT = "78498 primes below a million";
+
+    /// Shared, so that each program is compiled once.
+    private static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
+
+    /// The JVMs of short forms start with less work. Naming a cache of classes keeps the launcher from making one.
+    private static final String JVM_OPTIONS =
+            Trial.FULL ? "-Xshare:auto" : "-Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    @TempDir
+    Path folder;
+
+    static Path program(String name) {
+        return Path.of("src/test/programs", name).toAbsolutePath();
+    }
+
+    @AfterEach
+    void endAll() throws Exception {
+        for (AutoCloseable each : started) {
+            each.close();
+        }
+    }
+
+    SshServer host(String name, String login) throws Exception {
+        SshServer server = new SshServer(name, folder.resolve("ssh_config"), login);
+        started.push(server);
+        return server;
+    }
+
+    ChildJvm hypha(Object... words) throws IOException {
+        // A shell starts background jobs with Ctrl-C ignored, and their children inherit that.
+        ProcessBuilder builder = Programs.builder(
+                List.of(join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"))));
+        builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
+        builder.environment().put("JDK_JAVA_OPTIONS", JVM_OPTIONS + " -Xmx512m");
+        ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
+        started.push(process);
+        return process;
+    }
+
+    /// Runs a program with workers of its own.
+    ChildJvm run(Object... words) throws IOException {
+        return hypha(join(
+                join(
+                        words,
+                        Stream.of(JVM_OPTIONS.split(" "))
+                                .map(option -> "-J" + option)
+                                .toArray()),
+                "run"));
+    }
+
+    ChildJvm runOn(String hosts, Object... words) throws IOException {
+        return run(join(words, "--ssh-config", "ssh_config", "--ssh", hosts));
+    }
+
+    static Object[] join(Object[] last, Object... first) {
+        return Stream.concat(Stream.of(first), Stream.of(last)).toArray();
+    }
+
+    /// A copy of [#PROBE] that greets as the second edition.
+    Path editedProbe() throws IOException {
+        return Files.writeString(
+                folder.resolve("Probe.java"), Files.readString(PROBE).replace("first edition", "second edition"));
+    }
+
+    static void tell(ChildJvm probe, String line) throws IOException {
+        probe.process().outputWriter(UTF_8).append(line + "\n").flush();
+    }
+
+    static String ask(ChildJvm probe, String line) throws IOException {
+        tell(probe, line);
+        return probe.awaitGroup(Pattern.quote(line) + " -> (.*)");
+    }
+
+    /// Lets the probe return, and gives all its output.
+    static String finish(ChildJvm probe) throws Exception {
+        probe.process().getOutputStream().close();
+        return probe.endsWith(0);
+    }
+
+    /// Lets a function print 1 GB in the trial, and ends the probe.
+    static void assertEachLineOfAFloodIsShownOrCounted(ChildJvm probe) throws Exception {
+        int lines = Trial.size(20_000, 1_000_000);
+        ask(probe, "flood " + lines);
+        long shown = finish(probe).lines().filter(line -> line.endsWith("xxx")).count();
+        long dropped = Long.parseLong(
+                probe.awaitGroup("([\\d,]+) lines of output dropped").replace(",", ""));
+        assertEquals(lines, shown + dropped);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.Trial;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `hypha run` with workers on this machine. The tutorial's test runs the README's example in this way.
+@Tag("trial")
+class RunHereTest extends RunFixture {
+    @Test
+    void argumentsInputAndExitCodeAreTheProgramsAndASummaryEndsTheRun() throws Exception {
+        Files.writeString(folder.resolve("file"), "expanded");
+        ChildJvm probe = run("--console", PROBE, "a b", "--class-path", "@file", "--help", "--", "");
+        probe.await("arguments [a b, --class-path, @file, --help, --, ]");
+        ask(probe, "greet hello");
+        ask(probe, "fail 1");
+        ask(probe, "fail 2");
+        assertHas(nodesInConsole(probe), "worker-1", "worker-2");
+        List<ProcessHandle> workers = probe.process().children().toList();
+        tell(probe, "exit 7");
+
+        assertHas(
+                probe.endsWith(7),
+                "[worker-1] printed hello",
+                "[worker-2] printed hello",
+                "logged hello",
+                "hypha: 4 calls in ",
+                "2 succeeded, 2 threw",
+                "2 calls of Probe.fail threw java.lang.ArithmeticException",
+                "bad input 1");
+        assertEquals(
+                List.of(false, false),
+                workers.stream().map(ProcessHandle::isAlive).toList());
+    }
+
+    private static String nodesInConsole(ChildJvm run) throws Exception {
+        URI nodes = URI.create(run.awaitGroup("the console is at (\\S+)#") + "api/v1/nodes");
+        HttpRequest request = HttpRequest.newBuilder(nodes)
+                .header("Authorization", "Bearer " + run.awaitGroup("#token=(\\S+)"))
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        }
+    }
+
+    /// `ThumbnailsTest` has the short form of the kill, and `RememberTest` that of the torn write.
+    @Test
+    @Tag("long")
+    void aKilledBatchContinuesAndHasEachResultOnce() throws Exception {
+        int calls = Trial.size(20_000, 100_000);
+        ChildJvm first = run(program("Squares.java"), calls, 10, "done");
+        first.await("result " + calls / 2 + " ");
+        first.kill();
+        first.awaitExit();
+        try (Stream<Path> pieces = Files.list(folder.resolve("done/results-1"))) {
+            Path last = pieces.filter(it -> it.getFileName().toString().startsWith("@"))
+                    .max(Path::compareTo)
+                    .orElseThrow();
+            Files.write(last, Arrays.copyOf(Files.readAllBytes(last), (int) Files.size(last) / 2));
+        }
+
+        ChildJvm second = run(program("Squares.java"), calls, 10, "done");
+
+        assertHas(second.endsWith(0), "HYP-CKPT-008", " results remembered");
+        assertEquals(
+                LongStream.range(0, calls).map(it -> it * it).boxed().toList(),
+                column(second, 2).stream().sorted().toList());
+        int remembered = Integer.parseInt(second.awaitGroup("^remembered (\\d+)"));
+        assertHas(second.output(), String.format(Locale.ROOT, "hypha: %,d calls", calls - remembered));
+        List<Long> times = column(first, 3);
+        Trial.limit(
+                "finished work that ran again",
+                Duration.ofNanos(times.getLast() - times.get(remembered)),
+                Duration.ofSeconds(1));
+    }
+
+    private static List<Long> column(ChildJvm squares, int index) {
+        return squares.lines().stream()
+                .filter(line -> line.matches("result( \\d+){3}"))
+                .map(line -> Long.valueOf(line.split(" ", -1)[index]))
+                .toList();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.hypha.distribution;
+
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.testkit.internal.ChildJvm;
+import dev.hypha.testkit.internal.PortClaims;
+import dev.hypha.testkit.internal.Trial;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `hypha run --ssh` against real servers. Each home has a space, a quote and a dollar sign in its name.
+@Tag("trial")
+class RunOverSshTest extends RunFixture {
+    @Test
+    void eachBadHostGetsItsCauseAndTheReadmesExampleRunsOnTheGoodOne() throws Exception {
+        SshServer good = host("chatty", "echo Welcome; echo 'no mail' >&2; printf 'no line break'");
+        host("unknown", "").forgetHostKey();
+        host("locked", "").forgetUserKey();
+        host("down", "").crash();
+        host("full", SshServer.withEmptyDiskAt("\"$HOME\""));
+        host("foreign", "printf 'echo Plan9 mips' >uname; chmod +x uname; PATH=$HOME:$PATH\n" + withoutJava());
+
+        ChildJvm run = runOn("chatty,unknown,locked,down,full,foreign", PRIMES);
+
+        assertHas(
+                run.endsWith(0),
+                PRIMES_RESULT,
+                "running on chatty (1 of 6 workers)",
+                "unknown: HYP-LAUNCH-002 its host key is unknown",
+                "locked: HYP-LAUNCH-002 the login is refused",
+                "down: HYP-LAUNCH-002 SSH has failed",
+                "full: HYP-LAUNCH-003",
+                "No space left on device",
+                "does not run on Plan9 mips");
+        good.assertClean();
+    }
+
+    private static String withoutJava() throws InterruptedException {
+        return "unset JAVA_HOME\n" + SshServer.withEmptyDiskAt("/usr/lib/jvm");
+    }
+
+    @Test
+    void aBlockedPortIsNamedAndWithoutAWorkerTheProgramDoesNotRun() throws Exception {
+        // As behind NAT that passes only SSH: the worker listens at another address than the one that is dialled.
+        SshServer host = host("walled", "export SSH_CONNECTION='127.0.0.1 1 127.0.0.2 22'");
+        int port = PortClaims.next();
+
+        String output = runOn("walled", "--port", port, PROBE).endsWith(1);
+
+        assertHas(output, "walled: HYP-LAUNCH-004", "127.0.0.1:" + port, "HYP-LAUNCH-005");
+        assertFalse(output.contains("arguments"), output);
+        host.assertClean();
+    }
+
+    @Test
+    @Tag("long")
+    void aHostWithoutJavaGetsOneOnce() throws Exception {
+        SshServer host = host("bare", withoutJava());
+
+        ChildJvm first = runOn("bare", PROBE);
+        assertHas(ask(first, "property java.home"), host.home.toString());
+        assertHas(finish(first), "bare: has no Java 25");
+
+        String again = finish(runOn("bare", PROBE));
+        assertFalse(again.contains("sending") || again.contains("has no Java"), again);
+    }
+
+    @Test
+    void twoRunsShareAHostButNoWorkerAndLeaveNothingAfterCtrlCOrAKill() throws Exception {
+        SshServer host = host("big", "");
+        int port = PortClaims.next();
+        ChildJvm first = runOn("big", "--port", port, "-J-Dtext=it's `a` $b", PROBE);
+        assertEquals("[it's `a` $b]", ask(first, "property text"));
+        assertTrue(Double.parseDouble(first.awaitGroup("sending \\d+ files \\((\\S+) MB")) < 15, first::output);
+        ChildJvm second = runOn("big", editedProbe());
+
+        assertHas(ask(second, "greet you"), "second edition");
+        assertHas(second.output(), "big: sending Probe.jar (");
+        assertHas(ask(first, "greet me"), "first edition");
+        assertEquals("connected", ask(first, "dial tcp://127.0.0.1:" + port));
+        assertHas(ask(second, "dial tcp://127.0.0.1:" + port), "HYP-RUN-003", "HYP-SEC-");
+
+        ask(first, "child");
+        ask(second, "child");
+        assertTrue(host.processes().size() >= 4, "two workers and their children");
+        first.signal("INT");
+        second.kill();
+        assertHas(first.endsWith(130), "3 succeeded");
+        host.assertClean();
+    }
+
+    @Test
+    void aWorkerEndsOnALinkThatHangsAndCallsWaitUntilItIsBack() throws Exception {
+        SshServer host = host("big", "");
+        ChildJvm probe = runOn("big", "-J-Xmx128m", "-J-Dhypha.run.missed-heartbeats=" + Trial.size(8, 20), PROBE);
+        ask(probe, "child");
+        List<ProcessHandle> before = host.processes();
+
+        host.link.silence();
+        Await.value(host::processes, now -> Collections.disjoint(now, before));
+        host.crash();
+        tell(probe, "anywhere later");
+        probe.await("big: HYP-LAUNCH-002");
+        host.boot();
+
+        probe.await("anywhere later -> Greeting");
+        assertEachLineOfAFloodIsShownOrCounted(probe);
+        assertHas(probe.output(), "big: the worker is lost", "big: the worker is back");
+        host.assertClean();
+    }
+}
