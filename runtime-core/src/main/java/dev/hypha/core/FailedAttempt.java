@@ -17,7 +17,7 @@ import dev.hypha.core.internal.code.UnitOffers;
 /// @param source the [CallerLink] or [LocalExecution] that was the target of the attempt
 /// @param state the [CallerState] in which the attempt was
 record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Object source, long state) {
-    private static final String ROOM_ELSEWHERE = "it waited, and another node has room";
+    static final String ROOM_ELSEWHERE = "it waited, and another node has room";
 
     /// Takes a call out of this node's queue, so that it can run on another node.
     ///
@@ -150,7 +150,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
 
     /// Whether the attempt has ended because this node took it back.
     private boolean isTakenBack() {
-        return source instanceof CallerLink link
+        return source instanceof CallerLink link && CallerState.phase(state) != CallerState.Phase.UNWRITTEN
                 ? CallerState.phase(state) == CallerState.Phase.TAKEN_BACK
                         && (failure instanceof Failure.NotStarted
                                 || (!link.callee().reportsRoom()

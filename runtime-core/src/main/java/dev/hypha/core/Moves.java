@@ -85,6 +85,7 @@ final class Moves {
                 boolean unusedAll = link.outgoing()
                         .calls()
                         .look(call -> !call.isQueuedThere() || move(call, link) || patience.lasts());
+                lookAtHeldBack(link);
             }
         }
         Patience patience = new Patience(FAILURES_MAX);
@@ -94,6 +95,15 @@ final class Moves {
                 .look(waiting ->
                         waiting instanceof LocalExecution own ? move(own) || patience.lasts() : others.lasts());
         lookAtReserving();
+    }
+
+    /// These would otherwise stay behind calls that cannot move.
+    private void lookAtHeldBack(CallerLink link) {
+        for (SpawnedCall<?> call : link.outgoing().heldBack(FAILURES_MAX)) {
+            if (mayMove(call) && takesOne(call, destinations.roomFor(call, link.peerId()))) {
+                link.outgoing().takeBackHeld(call);
+            }
+        }
     }
 
     private void lookAtReserving() {

@@ -30,6 +30,7 @@ import dev.hypha.transport.IncomingFrame.RetainedBody;
 import dev.hypha.transport.internal.ManagedConnection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -112,6 +113,20 @@ final class OutgoingCalls {
         placedCalls.decrementAndGet();
         if (heldBack.isHolding()) {
             heldBack.remove(kindOf(call), call);
+        }
+    }
+
+    /// The first calls of each kind that wait here, because the callee has enough of them.
+    List<SpawnedCall<?>> heldBack(int ofEachKind) {
+        return heldBack.first(ofEachKind).stream()
+                .<SpawnedCall<?>>map(each -> (SpawnedCall<?>) each)
+                .toList();
+    }
+
+    /// Places such a call again, unless it has left meanwhile.
+    void takeBackHeld(SpawnedCall<?> call) {
+        if (heldBack.remove(kindOf(call), call)) {
+            call.attemptFailed(new Failure.NotStarted(FailedAttempt.ROOM_ELSEWHERE), link);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.hypha.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
 import dev.hypha.Outcome;
@@ -94,6 +95,21 @@ class BacklogTest {
                     client.spawn(TestFunctionsCalls.echo(new byte[BYTES])).join().length);
         }
         assertEquals(WINDOW_CALLS, worker.parts().executions().reservations().queued());
+    }
+
+    @Test
+    void aNewWorkerGetsTheCallsBehindThoseThatCannotMove() throws InterruptedException {
+        backlog.forEach(JoinHandle::cancel);
+        backlog.clear();
+        Call<Long> call = BacklogTestCalls.render(new byte[BYTES]).on(GPU);
+        for (int i = 0; i < 2 * WINDOW_CALLS; i++) {
+            backlog.add(client.spawn(call.idempotencyKey("stays " + i)));
+        }
+        JoinHandle<Long> behind = client.spawn(call);
+        try (Node late = TestNodes.node("late", transport(), Map.of("gpu", 1L))) {
+            client.peers().add(late.listen(Endpoint.parse("tcp://127.0.0.1:0")));
+            behind.join();
+        }
     }
 
     @Test

@@ -12,8 +12,7 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. The
-/// calls
-/// of a kind keep their order. Thread safe.
+/// calls of a kind keep their order. Thread safe.
 public final class HeldBack {
     /// What a call takes besides its encoded arguments.
     private static final int CALL_BYTES = 256;
@@ -128,8 +127,15 @@ public final class HeldBack {
         return first;
     }
 
-    /// Forgets a call, if it is here.
-    public synchronized void remove(long kind, OutgoingFrame call) {
+    /// The first calls of each kind.
+    public synchronized List<OutgoingFrame> first(int ofEachKind) {
+        return lines.values().stream()
+                .flatMap(line -> line.calls.keySet().stream().limit(ofEachKind))
+                .toList();
+    }
+
+    /// Forgets a call, and returns whether it was here.
+    public synchronized boolean remove(long kind, OutgoingFrame call) {
         @Nullable Line line = lines.get(kind);
         @Nullable Long size = line == null ? null : line.calls.remove(call);
         if (size != null) {
@@ -138,6 +144,7 @@ public final class HeldBack {
                 notifyAll();
             }
         }
+        return size != null;
     }
 
     /// Waits while a kind has calls here, and too much is unwritten. An interrupt ends the wait, and stays set.
