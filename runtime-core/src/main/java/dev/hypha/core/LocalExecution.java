@@ -133,7 +133,9 @@ final class LocalExecution extends Execution {
 
     @Override
     void confirmStart() {
-        if (!spawned.wins(CallerState.Event.START, this)) {
+        if (node.departure().isCutOff() && !ungated && !profile().isBackground()) {
+            state().stop(Reason.CANCELLED); // the drain has missed it while it was being placed
+        } else if (!spawned.wins(CallerState.Event.START, this)) {
             state().stop(spawned.isCancelRequested() ? Reason.CANCELLED : Reason.DEADLINE);
         }
     }
