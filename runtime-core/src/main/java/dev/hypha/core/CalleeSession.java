@@ -106,6 +106,7 @@ final class CalleeSession implements FrameHandler {
                 }
             }
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
+            case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);

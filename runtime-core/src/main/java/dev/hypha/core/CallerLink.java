@@ -182,6 +182,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
             case FrameType.CHECKPOINT -> outgoing.onCheckpoint(frame);
             case FrameType.NESTED -> outgoing.onNested(frame);
             case FrameType.BACKLOG -> outgoing.onBacklog(frame);
+            case FrameType.VOTE -> node.peers().witnesses().onAnswer(this, frame);
             case FrameType.GOAWAY -> onGoAway(frame.flags());
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
@@ -280,6 +281,7 @@ final class CallerLink implements ChannelLink, FrameHandler {
                 && connection.peer().hello().runsCalls()) {
             node.peers().witnesses().lost(peerId());
         }
+        node.peers().witnesses().onClosed(this);
         node.events().connectionClosed(connection, true);
         node.gossip().closed(connection);
         node.services().closed(connection);

@@ -25,6 +25,8 @@ final class OrphanedCalls {
         NONE,
         RUN_ALL,
         RUN_IDEMPOTENT,
+        /// Idempotent calls run, and the others wait for the witnesses.
+        ASK,
         CALLER_BACK,
         END
     }
@@ -34,6 +36,7 @@ final class OrphanedCalls {
     private final List<RemoteExecution> waiting = new ArrayList<>();
     private Verdict verdict = Verdict.NONE;
     private boolean timed;
+    private boolean hasAsked;
     /// Whether the caller was only declared dead, and so may return and send its calls again.
     private volatile boolean mayReturn;
 
@@ -76,14 +79,15 @@ final class OrphanedCalls {
     /// @param certain whether the caller's process is known to have ended, rather than to be silent
     void callerDead(boolean certain) {
         mayReturn = !certain;
-        boolean isOnlyOne = certain
-                || ((caller.features() & Features.ORPHANS) != 0
-                        && node.peers().witnesses().allowAdopting(caller.hello()));
-        decide(isOnlyOne ? Verdict.RUN_ALL : Verdict.RUN_IDEMPOTENT);
+        decide(
+                certain
+                        ? Verdict.RUN_ALL
+                        : (caller.features() & Features.ORPHANS) != 0 ? Verdict.ASK : Verdict.RUN_IDEMPOTENT);
     }
 
     void callerBack() {
         decide(Verdict.CALLER_BACK);
+        replace(Verdict.ASK, Verdict.CALLER_BACK);
     }
 
     synchronized boolean isCallerBack() {
@@ -92,25 +96,32 @@ final class OrphanedCalls {
 
     /// Only the first verdict counts.
     private void decide(Verdict first) {
+        replace(Verdict.NONE, first);
+    }
+
+    private void replace(Verdict expected, Verdict next) {
         List<RemoteExecution> decided;
         synchronized (this) {
-            if (verdict != Verdict.NONE) {
+            if (verdict != expected) {
                 return;
             }
-            verdict = first;
+            verdict = next;
             decided = List.copyOf(waiting);
             waiting.clear();
         }
-        decided.forEach(each -> follow(first, each));
+        decided.forEach(each -> follow(next, each));
     }
 
     private void follow(Verdict known, RemoteExecution execution) {
+        boolean isIdempotent = execution.function().traits().idempotent();
+        if (known == Verdict.ASK && !isIdempotent) {
+            awaitWitnesses(execution);
+            return;
+        }
         if (!execution.state().leave(Wait.VERDICT)) {
             return; // it was cancelled meanwhile
         }
-        if (known == Verdict.RUN_ALL
-                || (known == Verdict.RUN_IDEMPOTENT
-                        && execution.function().traits().idempotent())) {
+        if (known == Verdict.RUN_ALL || known == Verdict.ASK || (known == Verdict.RUN_IDEMPOTENT && isIdempotent)) {
             execution.adopted = true;
             if (mayReturn) {
                 node.executions()
@@ -125,5 +136,27 @@ final class OrphanedCalls {
                             "the connection to its caller " + caller.hello().node()
                                     + " ended while it waited here, and that node may have placed it again"));
         }
+    }
+
+    /// Only a call that waits asks, so the death of a caller without any costs no frames.
+    private void awaitWitnesses(RemoteExecution execution) {
+        Verdict known;
+        synchronized (this) {
+            known = verdict;
+            if (known == Verdict.ASK) {
+                waiting.add(execution);
+                if (!hasAsked) {
+                    hasAsked = true;
+                    Thread.startVirtualThread(this::askWitnesses);
+                }
+                return;
+            }
+        }
+        follow(known, execution);
+    }
+
+    private void askWitnesses() {
+        boolean allowed = node.peers().witnesses().allowAdopting(caller.hello());
+        replace(Verdict.ASK, allowed ? Verdict.RUN_ALL : Verdict.RUN_IDEMPOTENT);
     }
 }

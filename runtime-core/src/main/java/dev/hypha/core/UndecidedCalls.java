@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// | none of this happens in time | are `Lost` |
 final class UndecidedCalls {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REQUEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final NodeParts node;
     private final Map<CallerLink, Broken> broken = new HashMap<>();
@@ -40,6 +41,11 @@ final class UndecidedCalls {
         final boolean reset;
 
         boolean dead;
+
+        // The request to the witnesses.
+        long nextRequestNanos = sinceNanos;
+        volatile boolean asks;
+        volatile boolean allowed;
 
         Broken(CloseReason reason) {
             this.reset = reason.kind() == CloseReason.Kind.BROKEN;
@@ -105,14 +111,27 @@ final class UndecidedCalls {
         boolean restarted = now != null && !now.isClosed();
         if (killed.contains(callee)
                 || (restarted && state.reset && age < RESTART_NANOS)
-                || ((restarted || state.dead || link.isGivenUp())
-                        && node.peers()
-                                .witnesses()
-                                .allowPlacingAgain(callee, node.hello().runsCalls()))) {
+                || ((restarted || state.dead || link.isGivenUp()) && isAllowed(link, state))) {
             link.retire(); // a new process of that name has not refused them
             return call -> call.attemptFailed(
                     new Failure.NotStarted("node " + callee + " was lost while the call waited in its queue"), link);
         }
         return null;
+    }
+
+    /// Returns the last answer of the witnesses, and asks them if that is due.
+    private boolean isAllowed(CallerLink link, Broken state) {
+        long now = System.nanoTime();
+        if (!state.asks && !state.allowed && now - state.nextRequestNanos >= 0) {
+            state.asks = true;
+            state.nextRequestNanos = now + REQUEST_PAUSE_NANOS;
+            Thread.startVirtualThread(() -> {
+                state.allowed = node.peers()
+                        .witnesses()
+                        .allowPlacingAgain(link, node.hello().runsCalls());
+                state.asks = false;
+            });
+        }
+        return state.allowed;
     }
 }

@@ -1,23 +1,33 @@
 package dev.hypha.core;
 
 import dev.hypha.NodeId;
+import dev.hypha.core.internal.callee.Votes;
+import dev.hypha.core.internal.frames.ControlFlags;
+import dev.hypha.core.internal.frames.ControlFrame;
+import dev.hypha.transport.Connection;
+import dev.hypha.transport.Features;
+import dev.hypha.transport.FrameType;
 import dev.hypha.transport.Hello;
+import dev.hypha.transport.IncomingFrame;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
-/// What a node's connections to other workers prove when one connection has broken.
+/// Lets the other workers decide which side of a broken connection takes over the detached calls that waited there.
 ///
-/// Either side of it may take over the detached calls that waited there, but never both. From one side, a dead process
-/// and a divided network look the same. So the callee needs all other workers on its side, and the caller needs one,
-/// with a connection that has lasted throughout: no division of the network gives both what they need.
+/// From one side, a dead process and a network partition look the same. So the callee needs the [Votes] of all other
+/// workers, and the caller needs one: both cannot get what they need. A worker of an older release does not vote. It
+/// counts if it is not suspect, and its connection has lasted throughout.
 final class Witnesses {
-    /// Longer than a division takes to be noticed, plus [OrphanedCalls#VERDICT_MILLIS].
-    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Destinations destinations;
     private final Map<NodeId, Long> lostNanos = new ConcurrentHashMap<>();
+    private final Votes own = new Votes();
+    private final Map<Request, CompletableFuture<Boolean>> unanswered = new ConcurrentHashMap<>();
+
+    private record Request(CallerLink witness, long other, int flags) {}
 
     Witnesses(Destinations destinations) {
         this.destinations = destinations;
@@ -31,27 +41,80 @@ final class Witnesses {
 
     private void forgetOld() {
         long now = System.nanoTime();
-        lostNanos.values().removeIf(at -> now - at > RECENT_NANOS);
+        lostNanos.values().removeIf(at -> now - at > Votes.KEPT_NANOS);
     }
 
-    /// Whether this node, as the callee, may run the calls of a caller that was declared dead.
+    /// Asks whether this node, as the callee, may run the calls of a caller that was declared dead. Blocks.
     boolean allowAdopting(Hello caller) {
         List<Destination> others = connectedApartFrom(caller.node());
         return noneLostApartFrom(caller.node())
                 && others.stream().noneMatch(Destination::isSuspect)
-                && !(others.isEmpty() && caller.runsCalls()); // of two workers alone, the caller takes the calls
+                && !(others.isEmpty() && caller.runsCalls()) // of two workers alone, the caller takes the calls
+                && voters(others).stream()
+                        .allMatch(each -> ask(each, caller.incarnation(), ControlFlags.VOTE_AS_CALLEE));
     }
 
-    /// Whether this node, as the caller, may place the calls again that waited at a callee that was declared dead.
+    /// Asks whether this node, as the caller, may place the calls again that waited at a dead callee. Blocks.
     ///
     /// @param runsCalls whether this node is a worker
-    boolean allowPlacingAgain(NodeId callee, boolean runsCalls) {
-        List<Destination> others = connectedApartFrom(callee);
-        return others.isEmpty()
-                ? runsCalls && noneLostApartFrom(callee)
-                : others.stream()
-                        .anyMatch(each -> !each.isSuspect()
-                                && !lostNanos.containsKey(each.info().id()));
+    boolean allowPlacingAgain(CallerLink broken, boolean runsCalls) {
+        List<Destination> others = connectedApartFrom(broken.peerId());
+        if (others.isEmpty()) {
+            return runsCalls && noneLostApartFrom(broken.peerId());
+        }
+        List<Destination> steady = others.stream()
+                .filter(each ->
+                        !each.isSuspect() && !lostNanos.containsKey(each.info().id()))
+                .toList();
+        List<CallerLink> voters = voters(steady);
+        return voters.isEmpty()
+                ? !steady.isEmpty()
+                : voters.stream().anyMatch(each -> ask(each, broken.incarnation(), 0));
+    }
+
+    private static List<CallerLink> voters(List<Destination> connected) {
+        return connected.stream()
+                .map(each -> Objects.requireNonNull(each.link))
+                .filter(link -> link.knows(Features.VOTES))
+                .toList();
+    }
+
+    /// Waits for the vote of a witness, or for the end of its connection.
+    private boolean ask(CallerLink witness, long other, int flags) {
+        Request request = new Request(witness, other, flags);
+        CompletableFuture<Boolean> vote = unanswered.computeIfAbsent(request, _ -> new CompletableFuture<>());
+        witness.connection().send(new ControlFrame(FrameType.VOTE, flags, other));
+        if (witness.isClosed()) {
+            complete(request, false);
+        }
+        return vote.join();
+    }
+
+    void onAnswer(CallerLink witness, IncomingFrame frame) {
+        complete(
+                new Request(witness, frame.id(), frame.flags() & ControlFlags.VOTE_AS_CALLEE),
+                (frame.flags() & ControlFlags.VOTE_GRANTED) != 0);
+    }
+
+    void onClosed(CallerLink witness) {
+        unanswered.keySet().stream()
+                .filter(each -> each.witness.equals(witness))
+                .toList()
+                .forEach(each -> complete(each, false));
+    }
+
+    private void complete(Request request, boolean granted) {
+        CompletableFuture<Boolean> vote = unanswered.remove(request);
+        if (vote != null) {
+            vote.complete(granted);
+        }
+    }
+
+    /// Answers a node for which this one is a witness.
+    void onRequest(Connection asking, IncomingFrame frame) {
+        int side = frame.flags() & ControlFlags.VOTE_AS_CALLEE;
+        boolean granted = own.grant(asking.peer().hello().incarnation(), frame.id(), side != 0, System.nanoTime());
+        asking.send(new ControlFrame(FrameType.VOTE, side | (granted ? ControlFlags.VOTE_GRANTED : 0), frame.id()));
     }
 
     private boolean noneLostApartFrom(NodeId node) {

@@ -1,6 +1,7 @@
 package dev.hypha.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.Call;
@@ -217,5 +218,18 @@ class CallGuaranteesTest {
         assertEquals(
                 List.of(),
                 node.spawn(TestFunctionsCalls.callersVia(List.of("a"))).join());
+    }
+
+    /// Each side has lost only the other, so its connection to the third node looks like proof.
+    @Test
+    void aWaitingDetachedCallGoesToOneSideIfBothDeclareEachOtherDead() throws InterruptedException {
+        Node callee = worker("a", NodeOptions.DEFAULT);
+        worker("b", NodeOptions.DEFAULT);
+        callee.peers().add(workers.getLast());
+        assertTrue(callee.peers().awaitConnected(ChannelFixture.WAIT));
+        Node caller = client();
+
+        assertTrue(callee.peers().witnesses().allowAdopting(caller.parts().hello()));
+        assertFalse(caller.peers().witnesses().allowPlacingAgain(caller.peers().linkTo(callee.id()), false));
     }
 }

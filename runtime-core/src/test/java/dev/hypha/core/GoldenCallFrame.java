@@ -143,6 +143,7 @@ enum GoldenCallFrame {
                     ControlFlags.BACKLOG_HOLDS,
                     CallKinds.of(idOfAdd(), -3, Demands.of(demanding()), true)),
             null),
+    VOTE(new ControlFrame(FrameType.VOTE, ControlFlags.VOTE_AS_CALLEE | ControlFlags.VOTE_GRANTED, -2), null),
     GOAWAY(new ControlFrame(FrameType.GOAWAY, 0, 0), null),
     GOAWAY_SETTLED(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_SETTLED, 0), null),
     FACTS(facts(), facts()),
@@ -223,7 +224,7 @@ enum GoldenCallFrame {
             case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
-            case CANCEL_EXPIRED, NESTED_REMAIN, NESTED_ENDED, BACKLOG -> null;
+            case CANCEL_EXPIRED, NESTED_REMAIN, NESTED_ENDED, BACKLOG, VOTE -> null;
             case QUEUED_FOR_PROCESSOR, QUEUED_AGAIN, ROOM_PROCESSOR, ROOM_STUCK, ROOM_RECOVERED -> null;
             case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;
             default ->

@@ -51,6 +51,9 @@ public final class Features {
     /// A callee sends NESTED and BACKLOG.
     public static final long NESTED_AND_BACKLOG = 1 << 15;
 
+    /// A callee answers VOTE.
+    public static final long VOTES = 1 << 16;
+
     /// A SPAWN frame may contain a time limit, and an OUTCOME may say that it was exceeded.
     public static final long TIME_LIMITS = 1 << 17;
 
@@ -69,6 +72,7 @@ public final class Features {
             | PROCESSORS
             | FIELDS
             | TIME_LIMITS
+            | VOTES
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE;

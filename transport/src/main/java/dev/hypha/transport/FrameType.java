@@ -73,5 +73,8 @@ public final class FrameType {
     /// A piece of a message between the services of two nodes, in either direction.
     public static final byte MESSAGE = 49;
 
+    /// Asks which side of another connection may take over its detached calls, or answers that.
+    public static final byte VOTE = 50;
+
     private FrameType() {}
 }

@@ -35,5 +35,11 @@ public final class ControlFlags {
     /// The time of the drain is over, and the callee cancels the calls that are left.
     public static final int GOAWAY_CUTS_OFF = 1 << 1;
 
+    /// The node that asks for a vote was the callee of the broken connection.
+    public static final int VOTE_AS_CALLEE = 1;
+
+    /// The node that has asked gets the vote.
+    public static final int VOTE_GRANTED = 1 << 1;
+
     private ControlFlags() {}
 }

@@ -27,6 +27,7 @@ final class Faults {
         SUSPECT,
         DECLARE_DEAD,
         ANSWER_LATE,
+        SPLIT,
         KILL,
         DRAIN,
         CUT_OFF,
@@ -78,6 +79,7 @@ final class Faults {
             case SUSPECT -> suspect(victim.node.id());
             case DECLARE_DEAD -> declareDead(victim.node.id());
             case ANSWER_LATE -> answerLate(victim.node.id());
+            case SPLIT -> split(victim, anyOf(cluster.up()));
             case KILL -> kill(victim);
             case DRAIN -> leave(victim, Cluster.PATIENCE);
             case CUT_OFF -> {
@@ -143,6 +145,19 @@ final class Faults {
         Thread.sleep(silence);
         scheduler.stalls().stallSoon();
         declareDead(node);
+    }
+
+    /// Lets two nodes declare each other dead, before any other has noticed something.
+    private void split(NodeProcess one, NodeProcess other) {
+        if (one.equals(other) || cluster.shape.realMembership()) {
+            return;
+        }
+        journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
+        one.act(node -> node.peers().dead(other.node.id(), "it did not answer in time"));
+        other.act(node -> node.peers().dead(one.node.id(), "it did not answer in time"));
+        pause();
+        one.act(node -> node.peers().alive(other.node.id()));
+        other.act(node -> node.peers().alive(one.node.id()));
     }
 
     private void kill(NodeProcess victim) throws InterruptedException {

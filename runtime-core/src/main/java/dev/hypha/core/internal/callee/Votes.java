@@ -1,0 +1,36 @@
+package dev.hypha.core.internal.callee;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// The votes of a worker on which side of a broken connection between two other nodes takes over its detached calls.
+/// The side that asks first gets the vote. Thread-safe.
+public final class Votes {
+    /// Longer than a network partition takes to be noticed, plus the time for which such calls wait.
+    public static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /// Further requests are refused, because a forgotten vote could go to the other side too.
+    private static final int KEPT_MAX = 4_096;
+
+    private record Sides(long caller, long callee) {}
+
+    private record Vote(boolean forCallee, long nanos) {}
+
+    private final Map<Sides, Vote> given = new HashMap<>();
+
+    /// Returns whether a node gets the vote.
+    ///
+    /// @param asking its incarnation
+    /// @param other the incarnation of the node that it has lost
+    public synchronized boolean grant(long asking, long other, boolean isCallee, long now) {
+        given.values().removeIf(each -> now - each.nanos > KEPT_NANOS);
+        Sides sides = isCallee ? new Sides(other, asking) : new Sides(asking, other);
+        Vote earlier = given.get(sides);
+        boolean granted = earlier == null ? given.size() < KEPT_MAX : earlier.forCallee == isCallee;
+        if (granted) {
+            given.put(sides, new Vote(isCallee, now));
+        }
+        return granted;
+    }
+}
