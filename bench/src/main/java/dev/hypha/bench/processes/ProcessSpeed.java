@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /// Measures functions with `@OwnProcess` against their baselines, in alternating runs.
 public final class ProcessSpeed {
-    private static final int SMALL_CALLS = Size.of(20_000, 10);
-    private static final int BATCH_CALLS = Size.of(200, 2);
+    private static final int SMALL_CALLS = Size.of(10_000, 10);
+    private static final int BATCH_CALLS = Size.of(100, 2);
 
     record Item(int number, String text) {}
 

@@ -19,6 +19,8 @@ public final class ChildFolders implements AutoCloseable {
         this.prefix = prefix;
     }
 
+    /// Where the folder is.
+    ///
     /// @throws UncheckedIOException if it cannot be created
     public synchronized Path path() {
         try {

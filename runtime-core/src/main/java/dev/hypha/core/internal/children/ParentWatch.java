@@ -12,7 +12,7 @@ public record ParentWatch(Path folder) {
     /// Waits for one message of the parent, and handles it.
     @FunctionalInterface
     public interface Receiver {
-        /// @throws IOException at the end of the input
+        /// Throws at the end of the input
         void receive() throws IOException;
     }
 

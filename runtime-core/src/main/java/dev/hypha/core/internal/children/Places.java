@@ -80,7 +80,8 @@ final class Places<C extends ChildProcess> {
     }
 
     /// Takes a request back, even if it has just got a place.
-    void withdraw(ChildKind<C> kind, CompletableFuture<Place<C>> request, long now) {
+    @SuppressWarnings("CollectionUndefinedEquality") // requests are equal by identity
+void withdraw(ChildKind<C> kind, CompletableFuture<Place<C>> request, long now) {
         @Nullable Line line = lines.get(kind);
         if (line != null && line.requests.remove(request) && line.requests.isEmpty()) {
             lines.remove(kind);

@@ -21,6 +21,11 @@ public final class Link implements AutoCloseable {
     /// The JDK copies each piece into a native buffer, which its thread keeps.
     private static final int PIECE_BYTES = 128 << 10;
 
+    /// Waking a thread takes longer than a small call. So after a message that came quickly, the reader spins briefly.
+    private static final long QUICK_NANOS = 250_000;
+
+    private static final long SPIN_NANOS = 50_000;
+
     private final SocketChannel channel;
     private final ValueCodec values;
     private final Selector readable = Selector.open();
@@ -29,6 +34,8 @@ public final class Link implements AutoCloseable {
 
     /// The message whose body is being filled.
     private @Nullable Message next;
+
+private boolean wasQuick;
 
     public Link(SocketChannel channel, ValueCodec values) throws IOException {
         this.channel = channel;
@@ -66,19 +73,39 @@ public final class Link implements AutoCloseable {
     /// @return null if no byte has come in that time
     /// @throws IOException if the other process has ended
     public @Nullable Message poll(Duration patience) throws IOException, InterruptedException {
-        @Nullable Message whole = assemble();
-        while (whole == null && await(readable, patience)) {
-            try {
-                if (channel.read(received.compact()) < 0) {
-                    throw new EOFException();
-                }
-            } finally {
-                received.flip();
-            }
-            whole = assemble();
-        }
-        return whole;
-    }
+        long begun = System.nanoTime();
+@Nullable Message whole = assemble();
+while (whole == null && (receive() || spin(begun) || await(readable, patience))) {
+whole = assemble();
+}
+wasQuick = System.nanoTime() - begun < QUICK_NANOS;
+return whole;
+}
+
+/// Reads what has arrived, and returns whether that is anything.
+private boolean receive() throws IOException {
+try {
+int count = channel.read(received.compact());
+if (count < 0) {
+throw new EOFException();
+}
+return count > 0;
+} finally {
+received.flip();
+}
+}
+
+/// Returns whether to look again without sleeping.
+@SuppressWarnings("ThreadPriorityCheck") // the other process may need this very processor to answer
+private boolean spin(long begunNanos) {
+if (!wasQuick || System.nanoTime() - begunNanos > SPIN_NANOS) {
+return false;
+}
+if (!Thread.currentThread().isVirtual()) {
+Thread.yield();
+}
+return true;
+}
 
     /// Waits for the next message, and discards interrupts.
     public Message take() throws IOException {
@@ -86,6 +113,7 @@ public final class Link implements AutoCloseable {
             try {
                 @Nullable Message message = poll(Duration.ZERO);
                 if (message != null) {
+boolean unusedFlag = Thread.interrupted();
                     return message;
                 }
             } catch (InterruptedException e) {

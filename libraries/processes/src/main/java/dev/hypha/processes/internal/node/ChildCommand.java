@@ -1,5 +1,6 @@
 package dev.hypha.processes.internal.node;
 
+import java.nio.charset.Charset;
 import dev.hypha.core.internal.children.ProcessSessions;
 import dev.hypha.spi.ProcessClass;
 import java.io.IOException;
@@ -77,6 +78,6 @@ final class ChildCommand {
                                 .replace("\r", "\\r")
                         + '"')
                 .collect(Collectors.joining("\n", "", "\n"));
-        return Files.write(folder.resolve("options"), text.getBytes(System.getProperty("native.encoding")));
+        return Files.write(folder.resolve("options"), text.getBytes(Charset.forName(System.getProperty("native.encoding"))));
     }
 }

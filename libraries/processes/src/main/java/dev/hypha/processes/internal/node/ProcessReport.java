@@ -12,6 +12,8 @@ import java.util.Optional;
 /// @param lastEnded the latest first
 public record ProcessReport(
         long budgetBytes, List<ChildStatus> children, Map<String, Long> endedByReason, List<ChildEnd> lastEnded) {
+    /// One child, now or at its end.
+    ///
     /// @param unit with its version; empty for the class path
     /// @param state `starting`, `busy`, `idle` or `ended`
     /// @param task the id of the call that it runs, or in which it has ended
@@ -26,6 +28,8 @@ public record ProcessReport(
             long limitBytes,
             Instant started) {}
 
+    /// When and why a child has ended.
+    ///
     /// @param fault false for routine, such as an idle child
     public record ChildEnd(ChildStatus child, Instant at, String reason, boolean fault, String detail) {}
 }

@@ -94,7 +94,7 @@ public final class ProcessService implements NodeService {
     private List<ProcessReport.ChildStatus> children() {
         return pool.children().stream()
                 .map(FunctionProcess::describe)
-                .sorted(Comparator.comparing(ProcessReport.ChildStatus::pid))
+                .sorted(Comparator.comparingLong(ProcessReport.ChildStatus::pid))
                 .toList();
     }
 
