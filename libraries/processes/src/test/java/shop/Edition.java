@@ -12,7 +12,7 @@ import java.util.Map;
 /// An application outside Hypha's packages, which tests pack in several ways.
 @OwnProcess(memory = "200MB", javaOptions = "-XX:TieredStopAtLevel=1")
 public final class Edition {
-    public record Answer(String text, long pid) {}
+    public record Answer(String text, long pid, boolean opensNio) {}
 
     private final String greeting;
 
@@ -25,7 +25,8 @@ public final class Edition {
         try (InputStream in = Thread.currentThread().getContextClassLoader().getResourceAsStream("shop/edition.txt")) {
             return new Answer(
                     greeting + " from " + new String(in.readAllBytes(), UTF_8),
-                    ProcessHandle.current().pid());
+                    ProcessHandle.current().pid(),
+                    Object.class.getModule().isOpen("java.nio", Edition.class.getModule()));
         }
     }
 

@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
 /// }
 /// ```
 ///
-/// A child runs one call at a time, always on the same platform thread. For instance methods it makes one object, by
+/// A child runs one call at a time, always on the same platform thread. First it makes one object, by
 /// a constructor that takes the node's settings as a `Map<String, String>`, or else by one without parameters. If the
 /// object is `AutoCloseable`, a child that is no longer needed closes it.
 ///

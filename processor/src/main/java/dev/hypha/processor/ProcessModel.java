@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// A class with [OwnProcess].
 ///
 /// @param name its binary name
-/// @param constructor makes the object of its instance methods, if it has any
+/// @param constructor makes the object of each child
 record ProcessModel(
         String name, long memoryBytes, int calls, List<String> javaOptions, Optional<ExecutableElement> constructor) {
     /// A JVM with less has hardly any heap.
@@ -55,9 +55,7 @@ record ProcessModel(
                 memoryOf(declared, report),
                 declared.calls(),
                 List.of(declared.javaOptions()),
-                functions.stream().allMatch(FunctionModel::isStatic)
-                        ? Optional.empty()
-                        : constructorOf(owner, report)));
+                constructorOf(owner, !functions.stream().allMatch(FunctionModel::isStatic), report)));
     }
 
     /// Refuses the annotation where it would have no effect.
@@ -87,13 +85,17 @@ record ProcessModel(
         }
     }
 
-    private static Optional<ExecutableElement> constructorOf(TypeElement owner, Consumer<String> report) {
+    /// Static functions need none, but may rely on what one does.
+    private static Optional<ExecutableElement> constructorOf(
+            TypeElement owner, boolean isNeeded, Consumer<String> report) {
         Optional<ExecutableElement> found = ElementFilter.constructorsIn(owner.getEnclosedElements()).stream()
                 .filter(each -> !owner.getModifiers().contains(Modifier.ABSTRACT)
                         && !each.getModifiers().contains(Modifier.PRIVATE))
+                .filter(_ -> !owner.getNestingKind().isNested()
+                        || owner.getModifiers().contains(Modifier.STATIC))
                 .filter(each -> each.getParameters().isEmpty() || takesSettings(each))
                 .max(Comparator.comparing(ProcessModel::takesSettings));
-        if (found.isEmpty()) {
+        if (isNeeded && found.isEmpty()) {
             report.accept(
                     "a child process has no bound objects and no beans, and cannot make this one; give the class a constructor that is not private, and takes nothing or the settings as a Map<String, String>");
         }

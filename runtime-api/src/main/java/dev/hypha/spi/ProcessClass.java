@@ -30,7 +30,7 @@ public abstract class ProcessClass {
     /// Makes the object on which instance methods run.
     ///
     /// @param settings those of the node
-    /// @return null if all functions are static
+    /// @return null if all functions are static, and the class has no such constructor
     /// @throws Throwable whatever the constructor throws
     public @Nullable Object newReceiver(Map<String, String> settings) throws Throwable {
         return null;

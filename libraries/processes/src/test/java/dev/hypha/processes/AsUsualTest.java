@@ -11,8 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
+import dev.hypha.annotations.DistributedFunction;
+import dev.hypha.annotations.OwnProcess;
 import dev.hypha.blobs.Share;
 import dev.hypha.blobs.Sharing;
+import dev.hypha.local.LocalRuntime;
 import dev.hypha.processes.Ordinary.BadPage;
 import dev.hypha.processes.Ordinary.Page;
 import dev.hypha.spi.NeedResources;
@@ -24,10 +27,14 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +45,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// A function in a child has what it would have in its node.
 @Tag("trial")
@@ -48,6 +56,34 @@ class AsUsualTest {
     private static final Page PAGE = new Page(1, List.of("to", "be"));
 
     private static Nodes nodes;
+
+    @OwnProcess(
+            memory = "256MB",
+            javaOptions = {Nodes.QUICK, "-Dslf4j.provider=", "-XX:-CrashOnOutOfMemoryError"})
+    static final class Legacy {
+        private static final Map<String, Object> STATE = new HashMap<>();
+
+        Legacy(Map<String, String> settings) {
+            STATE.putAll(settings);
+        }
+
+        @DistributedFunction
+        static String describe() {
+            try {
+                STATE.put("model", new byte[1 << 30]);
+            } catch (OutOfMemoryError e) {
+                STATE.put("model", new byte[85 << 20]);
+            }
+            return String.format(
+                    Locale.getDefault(),
+                    "%s %.1f %s %s %s",
+                    STATE.get("language"),
+                    1.5,
+                    ZoneId.systemDefault(),
+                    System.getProperty("models"),
+                    LoggerFactory.getLogger("shop").getClass().getSimpleName());
+        }
+    }
 
     @BeforeAll
     static void start(@TempDir Path folder) {
@@ -108,6 +144,32 @@ class AsUsualTest {
         });
         assertHas(log, "WARN shop - page 3 is empty", "\nprinted\n");
         assertFalse(log.contains("[main] WARN shop"), log);
+    }
+
+    @Test
+    void itHasWhatTheProgramHasSetAndSurprisesGetAWarning() throws Throwable {
+        Locale locale = Locale.getDefault();
+        TimeZone zone = TimeZone.getDefault();
+        Locale.setDefault(Locale.GERMANY);
+        TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+        System.setProperty("models", "/opt");
+        try {
+            String log = logOf(() -> {
+                try (LocalRuntime runtime = LocalRuntime.builder()
+                        .setting("language", "deu")
+                        .bind(Legacy.class, new Legacy(Map.of()))
+                        .start()) {
+                    assertEquals(
+                            "deu 1,5 Asia/Tokyo /opt SimpleLogger",
+                            runtime.spawn(AsUsualTest_LegacyCalls.describe()).join());
+                }
+            });
+            assertHas(log, "Legacy is not used", "replaced after its first call");
+        } finally {
+            Locale.setDefault(locale);
+            TimeZone.setDefault(zone);
+            System.clearProperty("models");
+        }
     }
 
     @Test

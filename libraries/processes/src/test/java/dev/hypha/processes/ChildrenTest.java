@@ -138,11 +138,15 @@ class ChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void threeClassesShareTheBudgetOfTwoChildrenWithFewStarts(boolean sendsNeeds) throws Exception {
+    @ValueSource(strings = {"plain", "maxPerNode", "former jar"})
+    void threeClassesShareTheBudgetOfTwoChildrenWithFewStarts(String calls) throws Exception {
         int count = Trial.size(300, 3_000);
         List<Call<Long>> classes = Stream.of(ParserCalls.pid(), ChildrenTest_SleeperCalls.pid(), MODEL)
-                .map(each -> sendsNeeds ? each : FormerJar.call(each))
+                .map(each -> switch (calls) {
+                    case "maxPerNode" -> each.maxPerNode(1);
+                    case "former jar" -> FormerJar.call(each);
+                    default -> each;
+                })
                 .toList();
         try (Nodes nodes = withBudget(512 << 20)) {
             Set<Long> children = new HashSet<>();

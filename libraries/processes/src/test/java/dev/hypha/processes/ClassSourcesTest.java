@@ -116,15 +116,15 @@ class ClassSourcesTest {
         Path application = Files.copy(ofClassPath(".*spring-boot-loader.*").getFirst(), home.resolve("my shop.jar"));
         Path manifest = Files.writeString(
                 folder.resolve("manifest"),
-                "Main-Class: org.springframework.boot.loader.launch.JarLauncher\nStart-Class: shop.Edition\n");
+                "Main-Class: org.springframework.boot.loader.launch.JarLauncher\nStart-Class: shop.Edition\nAdd-Opens: java.base/java.nio\n");
         jar("u0fm", application, manifest, "-C", content, ".");
 
         ProcessBuilder command = new ProcessBuilder(
                 JvmCommand.java(), Nodes.QUICK, "-Djava.io.tmpdir=" + home, "-jar", application.toString());
         command.environment().put("JAVA_TOOL_OPTIONS", "-Xlog:gc:file=" + folder + "/gc-%p.log");
         try (ChildJvm shop = ChildJvm.start(command.redirectErrorStream(true))) {
-            assertHas(shop.endsWith(0), "hello from Boot");
-            assertFalse(shop.output().contains("pid=" + shop.process().pid() + "]"), shop::output);
+            assertHas(shop.endsWith(0), "hello from Boot", "opensNio=true");
+            assertFalse(shop.output().contains("pid=" + shop.process().pid() + ","), shop::output);
         }
         assertEquals(1, folder.toFile().list((_, name) -> name.startsWith("gc-")).length);
     }

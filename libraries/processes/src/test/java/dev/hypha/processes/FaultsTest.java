@@ -124,6 +124,14 @@ class FaultsTest {
         }
     }
 
+    @Test
+    void neitherEarlierGarbageNorTheCommonPagesOfForksFailACall() throws Exception {
+        try (Nodes nodes = Nodes.start(folder)) {
+            assertEquals(nodes.run(ParserCalls.borrow(65, 0)), nodes.run(ParserCalls.borrow(0, 180)));
+            assertEquals(1, nodes.run(ParserCalls.parse("forks")));
+        }
+    }
+
     private static void assertNothingRemains(String litter) {
         String[] parts = litter.split(",", -1);
         Nodes.awaitGone(Long.parseLong(parts[0]));
@@ -146,6 +154,9 @@ class FaultsTest {
             for (String signal : List.of("SEGV", "KILL")) {
                 JoinHandle<Void> call = nodes.spawn(ParserCalls.litter("sleep"));
                 String litter = Nodes.awaitProgress(call);
+                signal("TERM", litter.substring(0, litter.indexOf(','))); // as by systemd, for the drain of its node
+                Await.value(
+                        () -> nodes.client().operator().stack(call.id()).toString(), it -> it.contains("Parser.parse"));
                 signal(signal, litter.substring(0, litter.indexOf(',')));
                 assertDies(call, signal.equals("KILL") ? Reason.KILLED : Reason.CRASHED, "SIG" + signal);
                 assertNothingRemains(litter);

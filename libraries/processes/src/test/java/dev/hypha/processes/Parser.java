@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Functions with every fault.
 @OwnProcess(memory = "256MB", javaOptions = Nodes.QUICK)
@@ -41,6 +42,13 @@ final class Parser {
             case "leak" -> forEver(Parser::leakNative);
             case "program" ->
                 new ProcessBuilder("sh", "-c", "(head -c 300000000 /dev/zero; sleep 600) | tail")
+                        .start()
+                        .waitFor();
+            case "forks" ->
+                new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                "x=$(yes | head -c 20000000); for i in $(seq 15); do (sleep 2; :) & done; wait")
                         .start()
                         .waitFor();
             default -> {}
@@ -73,6 +81,18 @@ final class Parser {
             KEPT.add(new byte[5 << 20]);
         } else {
             leakNative();
+        }
+        return pid();
+    }
+
+    /// Takes memory, and keeps none of it.
+    @DistributedFunction
+    static long borrow(int heapMegabytes, long nativeMegabytes) throws InterruptedException {
+        IntStream.range(0, heapMegabytes).forEach(_ -> KEPT.add(new byte[1 << 20]));
+        KEPT.clear();
+        try (Arena arena = Arena.ofConfined()) {
+            arena.allocate(nativeMegabytes << 20).fill((byte) 1);
+            Thread.sleep(100); // for the samples of the node
         }
         return pid();
     }

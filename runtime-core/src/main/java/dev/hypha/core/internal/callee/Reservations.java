@@ -193,18 +193,28 @@ public final class Reservations<C extends QueuedCall> {
         if (heir == null) {
             return grant(freed);
         }
-        List<C> granted = new ArrayList<>();
+        Ticket<C> whole = withAllItLacks(heir);
+        dequeue(Objects.requireNonNull(waiting.get(heir)));
+        take(whole);
         Set<String> changed = new LinkedHashSet<>(freed);
-        serve(Objects.requireNonNull(waiting.get(heir)), granted, changed);
-        granted.addAll(grant(changed));
+        changed.addAll(whole.wanted.keySet());
+        List<C> granted = grant(changed);
+        granted.addFirst(heir);
         return granted;
     }
 
     private boolean mayTakeOver(C call) {
+        Ticket<C> whole = withAllItLacks(call);
+        return isFree(whole)
+                && whole.wanted.keySet().stream()
+                        .map(name -> resource(name).queue)
+                        .allMatch(queue -> queue.isEmpty() || queue.first().priority <= whole.priority);
+    }
+
+    /// A call that waits at its limit has not asked for the rest yet.
+    private Ticket<C> withAllItLacks(C call) {
         Ticket<C> ticket = Objects.requireNonNull(waiting.get(call));
-        return isFree(ticket)
-                && ticket.wanted.keySet().stream()
-                        .allMatch(name -> resource(name).queue.first().priority == ticket.priority);
+        return limitsIn(ticket.wanted).isEmpty() ? ticket : ticket.wanting(reservedOf(call.demands()));
     }
 
     private boolean isFree(Ticket<C> ticket) {
@@ -313,9 +323,7 @@ public final class Reservations<C extends QueuedCall> {
 
     private void enqueue(Ticket<C> ticket) {
         waiting.put(ticket.execution, ticket);
-        if (ticket.wanted.containsKey(NeedResources.PROCESS_MEMORY)) {
-            turns.waits(ticket.execution);
-        }
+        turns.waits(ticket.execution);
         ticket.wanted.keySet().forEach(name -> resource(name).queue.add(ticket));
     }
 

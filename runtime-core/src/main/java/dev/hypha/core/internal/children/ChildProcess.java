@@ -47,9 +47,10 @@ public abstract class ChildProcess {
 
     /// Reads how much memory the child and its programs use now.
     public final long measure() {
-        long bytes = ResidentMemory.of(process.pid());
-        for (long each : programs) {
-            bytes += ResidentMemory.of(each);
+        long own = ResidentMemory.of(process.pid());
+        long bytes = own + programs.stream().mapToLong(ResidentMemory::of).sum();
+        if (bytes > memoryBytes / 2) { // only then is the slow reading worth its time
+            bytes = own + programs.stream().mapToLong(ResidentMemory::shareOf).sum();
         }
         if (bytes > 0 && !exceededMemory) {
             residentBytes = bytes;

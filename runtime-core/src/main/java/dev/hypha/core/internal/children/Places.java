@@ -81,7 +81,7 @@ final class Places<C extends ChildProcess> {
 
     /// Takes a request back, even if it has just got a place.
     @SuppressWarnings("CollectionUndefinedEquality") // requests are equal by identity
-void withdraw(ChildKind<C> kind, CompletableFuture<Place<C>> request, long now) {
+    void withdraw(ChildKind<C> kind, CompletableFuture<Place<C>> request, long now) {
         @Nullable Line line = lines.get(kind);
         if (line != null && line.requests.remove(request) && line.requests.isEmpty()) {
             lines.remove(kind);

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /// Asks the operating system how much memory a process uses, since no option of a JVM limits native code. On Linux,
 /// mapped files do not count: processes share them, and the system can take their pages back.
@@ -20,15 +21,29 @@ public final class ResidentMemory {
 
     /// Returns 0 if the process has ended, and on Windows.
     static long of(long pid) {
-        String kibibytes = (HAS_PROC ? byProc(pid) : byPs(pid)).strip();
-        return kibibytes.isEmpty() ? 0 : Long.parseLong(kibibytes) << 10;
+        if (!HAS_PROC) {
+            return bytesOf(byPs(pid));
+        }
+        String status = ProcFiles.read(pid, "status");
+        return field(status, "\nRssAnon:")
+                .orElseGet(() -> field(status, "\nVmRSS:").orElse(0));
     }
 
-    private static String byProc(long pid) {
-        String status = ProcFiles.read(pid, "status");
-        int line = status.indexOf(status.contains("\nRssAnon:") ? "\nRssAnon:" : "\nVmRSS:");
-        int unit = status.indexOf("kB", line);
-        return line < 0 || unit < 0 ? "" : status.substring(status.indexOf(':', line) + 1, unit);
+    /// The same, but a page that forked processes have in common is divided among them. It can take milliseconds.
+    static long shareOf(long pid) {
+        return field(ProcFiles.read(pid, "smaps_rollup"), "\nPss_Anon:").orElseGet(() -> of(pid));
+    }
+
+    private static OptionalLong field(String text, String name) {
+        int line = text.indexOf(name);
+        int unit = text.indexOf("kB", line);
+        return line < 0 || unit < 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(bytesOf(text.substring(line + name.length(), unit)));
+    }
+
+    private static long bytesOf(String kibibytes) {
+        return kibibytes.isBlank() ? 0 : Long.parseLong(kibibytes.strip()) << 10;
     }
 
     private static String byPs(long pid) {

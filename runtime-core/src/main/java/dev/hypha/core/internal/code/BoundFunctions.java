@@ -8,6 +8,7 @@ import dev.hypha.core.internal.scheduling.FunctionProfile;
 import dev.hypha.core.internal.support.FunctionNames;
 import dev.hypha.security.Permission;
 import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.internal.DeclaredFunction;
 import dev.hypha.spi.internal.Libraries;
@@ -79,6 +80,17 @@ public final class BoundFunctions {
         }
         this.abilities = Abilities.of(ids(_ -> true), ids(Entry::isUnbound));
         this.interceptor = (FunctionInterceptor) bindings.get(FunctionInterceptor.class);
+        bindings.keySet().forEach(type -> warnIfInOwnProcess(type.getName(), functions));
+    }
+
+    private static void warnIfInOwnProcess(String bound, Collection<FunctionDescriptor<?, ?>> functions) {
+        if (functions.stream()
+                .anyMatch(each -> each instanceof ProcessFunction<?, ?> function
+                        && function.owner().name().equals(bound))) {
+            LOG.warn(
+                    "HYP-PROC-003 the object that is bound for {} is not used: with @OwnProcess, each child makes its own. Pass what it needs as settings, which its constructor can take",
+                    bound);
+        }
     }
 
     @Nullable

@@ -71,6 +71,8 @@ public final class ChildMain {
     }
 
     private void run(BegunCalls begun) throws IOException {
+        setup.properties().forEach(System.getProperties()::putIfAbsent);
+        StopSignals.ignore();
         ChildOutput.install(parent, setup.logLevel());
         Runtime.getRuntime().addShutdownHook(new Thread(this::reportExit));
         new BackgroundLoop(Thread.ofPlatform().daemon().name("hypha-stack"), this::reportStack).start();

@@ -16,6 +16,9 @@ final class Wear {
 
     private long collectAtBytes = fullBytes;
 
+    /// A heap that has grown stays resident, and the native code of a later call would lack that memory.
+    private long shrinkAtBytes = jvm.totalMemory() + jvm.maxMemory() / 8;
+
     /// Returns why a child should be replaced after an error of its function.
     static Optional<String> of(Throwable thrown) {
         return thrown instanceof OutOfMemoryError || thrown instanceof ExceptionInInitializerError
@@ -27,8 +30,9 @@ final class Wear {
     ///
     /// @param answerBytes what is about to become garbage
     Optional<String> after(int calls, int answerBytes) {
-        if (usedBytes() - answerBytes > collectAtBytes) {
-            System.gc(); // only this tells a leak from garbage
+        if (usedBytes() - answerBytes > collectAtBytes || jvm.totalMemory() > shrinkAtBytes) {
+            System.gc(); // only this tells a leak from garbage, and shrinks the heap
+            shrinkAtBytes = jvm.totalMemory() + jvm.maxMemory() / 8;
             long keptBytes = usedBytes() - answerBytes;
             if (keptBytes > fullBytes) {
                 return Optional.of("its heap kept " + MemorySizes.text(keptBytes) + " between calls");

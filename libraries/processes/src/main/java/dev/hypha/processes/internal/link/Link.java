@@ -35,7 +35,7 @@ public final class Link implements AutoCloseable {
     /// The message whose body is being filled.
     private @Nullable Message next;
 
-private boolean wasQuick;
+    private boolean wasQuick;
 
     public Link(SocketChannel channel, ValueCodec values) throws IOException {
         this.channel = channel;
@@ -74,38 +74,38 @@ private boolean wasQuick;
     /// @throws IOException if the other process has ended
     public @Nullable Message poll(Duration patience) throws IOException, InterruptedException {
         long begun = System.nanoTime();
-@Nullable Message whole = assemble();
-while (whole == null && (receive() || spin(begun) || await(readable, patience))) {
-whole = assemble();
-}
-wasQuick = System.nanoTime() - begun < QUICK_NANOS;
-return whole;
-}
+        @Nullable Message whole = assemble();
+        while (whole == null && (receive() || spin(begun) || await(readable, patience))) {
+            whole = assemble();
+        }
+        wasQuick = System.nanoTime() - begun < QUICK_NANOS;
+        return whole;
+    }
 
-/// Reads what has arrived, and returns whether that is anything.
-private boolean receive() throws IOException {
-try {
-int count = channel.read(received.compact());
-if (count < 0) {
-throw new EOFException();
-}
-return count > 0;
-} finally {
-received.flip();
-}
-}
+    /// Reads what has arrived, and returns whether that is anything.
+    private boolean receive() throws IOException {
+        try {
+            int count = channel.read(received.compact());
+            if (count < 0) {
+                throw new EOFException();
+            }
+            return count > 0;
+        } finally {
+            received.flip();
+        }
+    }
 
-/// Returns whether to look again without sleeping.
-@SuppressWarnings("ThreadPriorityCheck") // the other process may need this very processor to answer
-private boolean spin(long begunNanos) {
-if (!wasQuick || System.nanoTime() - begunNanos > SPIN_NANOS) {
-return false;
-}
-if (!Thread.currentThread().isVirtual()) {
-Thread.yield();
-}
-return true;
-}
+    /// Returns whether to look again without sleeping.
+    @SuppressWarnings("ThreadPriorityCheck") // the other process may need this very processor to answer
+    private boolean spin(long begunNanos) {
+        if (!wasQuick || System.nanoTime() - begunNanos > SPIN_NANOS) {
+            return false;
+        }
+        if (!Thread.currentThread().isVirtual()) {
+            Thread.yield();
+        }
+        return true;
+    }
 
     /// Waits for the next message, and discards interrupts.
     public Message take() throws IOException {
@@ -113,7 +113,7 @@ return true;
             try {
                 @Nullable Message message = poll(Duration.ZERO);
                 if (message != null) {
-boolean unusedFlag = Thread.interrupted();
+                    boolean unusedFlag = Thread.interrupted();
                     return message;
                 }
             } catch (InterruptedException e) {

@@ -13,6 +13,7 @@ import java.util.Map;
 /// @param catalogue the class name of the functions' catalogue
 /// @param types the class names of further types that may travel, by their names on the wire
 /// @param codecs the class names of wire codecs
+/// @param properties the node's system properties, including those that its program has set
 /// @param logLevel the lowest one whose lines the node wants
 public record Setup(
         NodeId node,
@@ -21,6 +22,7 @@ public record Setup(
         Map<String, String> types,
         List<String> codecs,
         Map<String, String> settings,
+        Map<String, String> properties,
         Level logLevel) {
     /// A class loader.
     ///
@@ -39,6 +41,7 @@ public record Setup(
         out.writeMap(types);
         out.writeTexts(codecs);
         out.writeMap(settings);
+        out.writeMap(properties);
         out.writeString(logLevel.name());
     }
 
@@ -54,6 +57,7 @@ public record Setup(
                 in.readText(),
                 message.readMap(),
                 message.readTexts(),
+                message.readMap(),
                 message.readMap(),
                 Level.valueOf(in.readText()));
     }

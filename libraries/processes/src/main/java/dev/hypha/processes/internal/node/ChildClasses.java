@@ -73,6 +73,8 @@ final class ChildClasses {
                         .map(each -> each.getClass().getName())
                         .toList(),
                 code.settings(),
+                System.getProperties().stringPropertyNames().stream()
+                        .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, ""))),
                 LogLine.levelOf(LoggerFactory.getLogger(owner.name())));
     }
 

@@ -1,15 +1,18 @@
 package dev.hypha.processes.internal.node;
 
-import java.nio.charset.Charset;
 import dev.hypha.core.internal.children.ProcessSessions;
 import dev.hypha.spi.ProcessClass;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,21 +24,26 @@ final class ChildCommand {
 
     /// The options of the node on which the behaviour of code depends. Agents and their ports are not among them.
     private static final Pattern INHERITED = Pattern.compile(
-            "-D(?!com\\.sun\\.management\\.|jdk\\.module\\.)|--add-(opens|exports)=.*=ALL-UNNAMED|--add-modules=jdk\\.|--enable-preview|-Xss|-[ed]a\\b");
+            "-D(?!com\\.sun\\.management\\.|jdk\\.module\\.)|--add-modules=jdk\\.|--enable-preview|-Xss|-[ed]a\\b");
 
     private final List<String> options = new ArrayList<>();
     private final ProcessClass owner;
 
     ChildCommand(ProcessClass owner) {
         this.owner = owner;
+        long heapBytes = (owner.memoryBytes() - JVM_BYTES) / 5 * 3;
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(each -> INHERITED.matcher(each).lookingAt())
                 .forEach(options::add);
+        ModuleLayer.boot().modules().stream()
+                .filter(each -> each.getName().matches("(java|jdk)\\..*"))
+                .forEach(this::addAccessTo);
         options.addAll(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Xms16m",
-                "-Xmx" + (owner.memoryBytes() - JVM_BYTES) / 5 * 3,
+                "-Xmx" + heapBytes,
+                "-XX:-ShrinkHeapInSteps", // see Wear
+                "-Duser.timezone=" + TimeZone.getDefault().getID(),
                 "-XX:+CrashOnOutOfMemoryError", // unlike an exit, this reports the cause and the stack
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:-UsePerfData",
@@ -43,9 +51,40 @@ final class ChildCommand {
                 "-Dstderr.encoding=" + System.err.charset(),
                 "-Dslf4j.provider=dev.hypha.processes.internal.child.ChildLogging",
                 "-Dslf4j.internal.verbosity=WARN"));
-        if (owner.javaOptions().stream().noneMatch(each -> each.matches("-XX:\\+Use\\w+GC"))) { // two are an error
-            options.addAll(List.of("-XX:+UseSerialGC", "-XX:NewRatio=5"));
+        addLocale(Locale.getDefault(), "");
+        if (!Locale.getDefault(Locale.Category.FORMAT).equals(Locale.getDefault())) {
+            addLocale(Locale.getDefault(Locale.Category.FORMAT), ".format");
         }
+        if (owner.javaOptions().stream().noneMatch(each -> each.matches("-XX:\\+Use\\w+GC"))) { // two are an error
+            long youngMegabytes = Math.min((heapBytes >> 20) / 8, 64);
+            options.addAll(
+                    List.of("-XX:+UseSerialGC", "-Xmn" + youngMegabytes + "m", "-Xms" + (youngMegabytes + 8) + "m"));
+        }
+    }
+
+    /// Asks the module itself, because the manifest of a jar can open it too.
+    private void addAccessTo(Module module) {
+        Module classPath = ChildCommand.class.getClassLoader().getUnnamedModule();
+        for (String each : module.getPackages()) {
+            if (module.isOpen(each, classPath) && !module.isOpen(each)) {
+                options.add("--add-opens=" + module.getName() + "/" + each + "=ALL-UNNAMED");
+            } else if (module.isExported(each, classPath) && !module.isExported(each)) {
+                options.add("--add-exports=" + module.getName() + "/" + each + "=ALL-UNNAMED");
+            }
+        }
+    }
+
+    private void addLocale(Locale locale, String category) {
+        Map.of(
+                        "language",
+                        locale.getLanguage(),
+                        "script",
+                        locale.getScript(),
+                        "country",
+                        locale.getCountry(),
+                        "variant",
+                        locale.getVariant())
+                .forEach((part, value) -> options.add("-Duser." + part + category + "=" + value));
     }
 
     /// Starts a child in the working folder of the node, with an empty standard input.
@@ -78,6 +117,7 @@ final class ChildCommand {
                                 .replace("\r", "\\r")
                         + '"')
                 .collect(Collectors.joining("\n", "", "\n"));
-        return Files.write(folder.resolve("options"), text.getBytes(Charset.forName(System.getProperty("native.encoding"))));
+        return Files.write(
+                folder.resolve("options"), text.getBytes(Charset.forName(System.getProperty("native.encoding"))));
     }
 }

@@ -12,6 +12,7 @@ import dev.hypha.spi.ProcessClass;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.NodeFolder;
+import dev.hypha.spi.internal.NodeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the calls of one class in its children.
@@ -30,6 +32,7 @@ final class ClassChildren implements ClassRunner, ChildKind<FunctionProcess> {
     final Setup setup;
 
     private final ChildCommand command;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final FailedStarts failedStarts = new FailedStarts();
 
     ClassChildren(ProcessService service, ProcessClass owner, RelayedCall first) {
@@ -101,6 +104,16 @@ final class ClassChildren implements ClassRunner, ChildKind<FunctionProcess> {
             throw call.endWith(failure.get());
         }
         failedStarts.clear();
+    }
+
+    void wornByOneCall(String why) {
+        if (!hasWarned.getAndSet(true)) {
+            NodeLog.of(ClassChildren.class)
+                    .warn(
+                            "HYP-PROC-001 a process of {} was replaced after its first call, because {}. So each call may start a JVM; load models in the constructor, or raise the memory of @OwnProcess",
+                            owner.name(),
+                            why);
+        }
     }
 
     private Optional<Failure> failureOf(RuntimeException thrown) {

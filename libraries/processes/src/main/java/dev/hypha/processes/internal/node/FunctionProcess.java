@@ -243,6 +243,9 @@ final class FunctionProcess extends ChildProcess {
             }
         }
         Verdict found = Objects.requireNonNull(verdict);
+        if (found.reason == EndReason.REPLACED && calls == 1 && kind.owner.callsMax() > 1) {
+            kind.wornByOneCall(found.detail);
+        }
         kind.service.ended.add(describe("ended", found.task), found.reason, found.detail);
     }
 
