@@ -2,6 +2,7 @@ package dev.hypha.core;
 
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.spi.Catalogue;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.WireCodec;
 import dev.hypha.spi.internal.Services;
 import java.util.ArrayList;
@@ -31,6 +32,17 @@ public final class Catalogues {
     ///     list is wrong
     public static CatalogueSet only(Collection<? extends Catalogue> catalogues) {
         return CatalogueSet.of(catalogues, codecs());
+    }
+
+    /// Whether any function that is found has `@OwnProcess`.
+    static boolean haveOwnProcess() {
+        try {
+            return Services.load(Catalogue.class).stream()
+                    .flatMap(each -> each.functions().stream())
+                    .anyMatch(ProcessFunction.class::isInstance);
+        } catch (ServiceConfigurationError | LinkageError e) {
+            return false; // a program that lists its catalogues may have others that are broken
+        }
     }
 
     /// The context class loader of functions: the first one that is searched.

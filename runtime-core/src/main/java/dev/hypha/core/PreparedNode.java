@@ -55,7 +55,7 @@ public final class PreparedNode implements AutoCloseable {
         Set<String> asked = prepared.asked;
         Set<String> unused = new TreeSet<>(settings.keySet());
         unused.removeAll(asked);
-        if (!unused.isEmpty()) {
+        if (!unused.isEmpty() && !Catalogues.haveOwnProcess()) { // whose constructors get all settings
             LOG.warn(
                     "node {} has no use for the settings {}: {}. Is the NodeSetup that reads them {}?",
                     name,

@@ -165,6 +165,7 @@ class AsUsualTest {
                 }
             });
             assertHas(log, "Legacy is not used", "replaced after its first call");
+            assertFalse(log.contains("no use for the settings"), log);
         } finally {
             Locale.setDefault(locale);
             TimeZone.setDefault(zone);

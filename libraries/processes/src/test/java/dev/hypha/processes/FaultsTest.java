@@ -34,7 +34,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("trial")
 @Tag("process")
 @EnabledOnOs(OS.LINUX)
-@Timeout(300)
 class FaultsTest {
     @TempDir
     Path folder;

@@ -11,6 +11,7 @@ import dev.hypha.Progress;
 import dev.hypha.cluster.ClusterConfig;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.membership.MembershipOptions;
 import dev.hypha.processes.internal.node.ProcessReport;
 import dev.hypha.processes.internal.node.ProcessReports;
 import dev.hypha.spi.NeedResources;
@@ -52,6 +53,7 @@ record Nodes(TestCluster cluster, Path folder) implements AutoCloseable {
                     node.resource(NeedResources.PROCESSORS, 2)
                             .resource(NeedResources.PROCESS_MEMORY, 1L << 30)
                             .setting("folder", folder.toString());
+                    node.membership(MembershipOptions.DEFAULT); // starting JVMs hold up the quick times of tests
                     more.configure(name, node);
                 }),
                 folder);

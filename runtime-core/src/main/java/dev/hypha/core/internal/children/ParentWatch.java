@@ -2,7 +2,6 @@ package dev.hypha.core.internal.children;
 
 import dev.hypha.spi.internal.NodeFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Runs in a child, and ends it as soon as its parent has ended, even if that was killed.
@@ -20,7 +19,7 @@ public record ParentWatch(Path folder) {
     /// before the parent from now on.
     public void start(Receiver receiver) {
         Thread.ofPlatform().daemon().name("hypha-parent").start(() -> {
-            volunteerForOomKiller();
+            ProcFiles.offer("oom_score_adj", "1000");
             try {
                 while (true) {
                     receiver.receive();
@@ -29,14 +28,6 @@ public record ParentWatch(Path folder) {
                 halt();
             }
         });
-    }
-
-    private static void volunteerForOomKiller() {
-        try {
-            Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
-        } catch (IOException e) {
-            // Only Linux has it, and the parent watches the memory in any case.
-        }
     }
 
     /// Leaves no programs and no files. It halts, because work may run on in native code that nothing interrupts.

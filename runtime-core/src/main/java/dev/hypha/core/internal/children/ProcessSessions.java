@@ -35,10 +35,25 @@ public final class ProcessSessions {
                 .toList();
     }
 
-    private void add(long pid) {
+    /// Lets the node go first, if this process leads a session. Outside containers, Linux may give each session an
+    /// equal
+    /// share of the processors, and so each child as much as all threads of its node.
+    public static void lowerOwnPriority() {
+        long self = ProcessHandle.current().pid();
+        String[] fields = fieldsOf(self);
+        if (fields.length == 5 && Long.parseLong(fields[3]) == self) {
+            ProcFiles.offer("autogroup", "5");
+        }
+    }
+
+    /// The state of a process, its parent, its group, its session, and the rest; fewer if it has ended.
+    private static String[] fieldsOf(long pid) {
         String line = ProcFiles.read(pid, "stat");
-        // After the name come the state, the parent, the group and the session.
-        String[] fields = line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 5);
+        return line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 5);
+    }
+
+    private void add(long pid) {
+        String[] fields = fieldsOf(pid);
         if (fields.length == 5 && !fields[0].equals("Z") && Long.parseLong(fields[3]) != pid) {
             followers
                     .computeIfAbsent(Long.parseLong(fields[3]), _ -> new ArrayList<>())

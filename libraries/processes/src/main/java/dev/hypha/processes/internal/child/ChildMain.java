@@ -6,6 +6,7 @@ import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.callee.FunctionFrames;
 import dev.hypha.core.internal.callee.Stages;
 import dev.hypha.core.internal.children.ParentWatch;
+import dev.hypha.core.internal.children.ProcessSessions;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.processes.internal.link.BegunCalls;
 import dev.hypha.processes.internal.link.CallHeader;
@@ -52,6 +53,7 @@ public final class ChildMain {
     ///
     /// @param arguments its folder, and the socket of its parent
     public static void main(String[] arguments) {
+        ProcessSessions.lowerOwnPriority();
         Path folder = Path.of(arguments[0]);
         ParentWatch watch = new ParentWatch(folder);
         ChildCode code = new ChildCode();
