@@ -21,7 +21,7 @@ class RememberCost {
         }
         try (DistributedRuntime runtime = DistributedRuntime.open()) {
             time(runtime.scope(), steps);
-            double[] ratios = new double[7];
+            double[] ratios = new double[15];
             for (int round = 0; round < ratios.length; round++) {
                 double plain = time(runtime.scope(), steps);
                 ratios[round] = time(runtime.<Long>scope().remember(Path.of("round-" + round)), steps) / plain;
@@ -34,7 +34,7 @@ class RememberCost {
     static double time(JoinScope<Long> scope, long steps) {
         long begun = System.nanoTime();
         try (scope) {
-            List<Long> seeds = LongStream.range(0, 500).boxed().toList();
+            List<Long> seeds = LongStream.range(0, 200).boxed().toList();
             scope.each(seeds, seed -> RememberCostCalls.compute(seed, steps)).forEach(Outcome::orThrow);
         }
         return System.nanoTime() - begun;

@@ -30,9 +30,8 @@ abstract class RunFixture {
     /// Shared, so that each program is compiled once.
     private static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
 
-    /// The JVMs of short forms start with less work. Naming a cache of classes keeps the launcher from making one.
-    private static final String JVM_OPTIONS =
-            Trial.FULL ? "-Xshare:auto" : "-Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    /// The JVMs of short forms start with less work.
+    private static final List<String> JVM_OPTIONS = Trial.FULL ? List.of() : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
@@ -61,7 +60,8 @@ abstract class RunFixture {
         ProcessBuilder builder = Programs.builder(
                 List.of(join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"))));
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
-        builder.environment().put("JDK_JAVA_OPTIONS", JVM_OPTIONS + " -Xmx512m");
+        // With -Xshare, the launcher makes no cache of classes in the background.
+builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.join(" ", JVM_OPTIONS));
         ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
         started.push(process);
         return process;
@@ -72,7 +72,7 @@ abstract class RunFixture {
         return hypha(join(
                 join(
                         words,
-                        Stream.of(JVM_OPTIONS.split(" "))
+                        JVM_OPTIONS.stream()
                                 .map(option -> "-J" + option)
                                 .toArray()),
                 "run"));

@@ -1,5 +1,7 @@
 package dev.hypha.distribution;
 
+import java.nio.file.Files;
+
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -78,10 +80,11 @@ class RunOverSshTest extends RunFixture {
         ChildJvm first = runOn("big", "--port", port, "-J-Dtext=it's `a` $b", PROBE);
         assertEquals("[it's `a` $b]", ask(first, "property text"));
         assertTrue(Double.parseDouble(first.awaitGroup("sending \\d+ files \\((\\S+) MB")) < 15, first::output);
-        ChildJvm second = runOn("big", editedProbe());
+        ChildJvm second = runOn("big", "-J-Xlog:class+load:file=../loaded", editedProbe());
 
         assertHas(ask(second, "greet you"), "second edition");
         assertHas(second.output(), "big: sending Probe.jar (");
+assertTrue(Files.readString(host.home.resolveSibling("loaded")).contains("dev.hypha.core.Node source: shared"), "the classes of the first worker are archived");
         assertHas(ask(first, "greet me"), "first edition");
         assertEquals("connected", ask(first, "dial tcp://127.0.0.1:" + port));
         assertHas(ask(second, "dial tcp://127.0.0.1:" + port), "HYP-RUN-003", "HYP-SEC-");

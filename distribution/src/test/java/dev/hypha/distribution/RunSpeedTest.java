@@ -16,7 +16,11 @@ class RunSpeedTest extends RunFixture {
     @Test
     void withCachedFilesTheFirstResultOverSshTakesAtMostTwiceTheStartOfANode() throws Exception {
         host("big", "");
-        finish(runOn("big", PROBE));
+        for (int run = 0; run < 2; run++) { // the second one archives the classes of the first
+ChildJvm probe = runOn("big", PROBE);
+ask(probe, "property user.name");
+finish(probe);
+}
         double[] ratios = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long begun = System.nanoTime();

@@ -110,14 +110,14 @@ final class SshServer implements AutoCloseable {
         link.cut(false);
     }
 
-    /// Waits until no process is left, and checks that the only files are jars.
+    /// Waits until no process is left, and checks that the only files are jars and classes.
     void assertClean() throws IOException {
         Await.value(this::processes, List::isEmpty);
         try (Stream<Path> all = Files.walk(home)) {
             assertEquals(
                     List.of(),
                     all.filter(file -> Files.isRegularFile(file)
-                                    && !file.toString().endsWith(".jar"))
+                                    && !file.toString().matches(".*(\\.jar|-classes(\\.list\\..*)?)"))
                             .toList());
         }
     }

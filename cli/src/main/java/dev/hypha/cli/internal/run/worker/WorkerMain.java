@@ -1,5 +1,7 @@
 package dev.hypha.cli.internal.run.worker;
 
+import java.util.stream.Stream;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.ThrowableData;
@@ -67,6 +69,14 @@ public final class WorkerMain {
         arguments.addAll(options);
         arguments.addAll(List.of("-cp", hyphaJars + separator + programJars, WorkerMain.class.getName()));
         return arguments;
+    }
+
+    /// Adds the option for a cache of classes, unless the user has one: a JVM does not start with both.
+    public static List<String> withClassCache(List<String> options, String cache) {
+        if (options.stream().anyMatch(each -> each.matches("-X.*(AOT|[Ss]hare|Archive).*"))) {
+            return options;
+        }
+        return Stream.concat(Stream.of(cache, "-Xlog:aot*=off", "-Xlog:cds*=off"), options.stream()).toList();
     }
 
     public static void main(String[] arguments) {

@@ -38,10 +38,7 @@ public record LocalHost(String name, int workers, List<String> javaOptions) impl
                 "-XX:ActiveProcessorCount=" + Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers));
         options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
         @Nullable String classCache = System.getProperty("hypha.aot.cache");
-        if (classCache != null) {
-            options.addAll(List.of("-XX:AOTCache=" + classCache, "-Xlog:aot*=off", "-Xlog:cds*=off"));
-        }
         options.addAll(javaOptions);
-        return options;
+return classCache == null ? options : WorkerMain.withClassCache(options, "-XX:AOTCache=" + classCache);
     }
 }

@@ -22,7 +22,7 @@
         case $cache in *:*) fail "Java cannot read $cache because of the colon; set XDG_CACHE_HOME on the host" ;; esac
         (umask 077 && mkdir -p "$cache") || cannot_write
         digits='[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]'
-        find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -mtime +30 -exec rm -rf {} +
+        find "$cache" -maxdepth 1 -name "$digits$digits$digits$digits-*" -atime +30 -exec rm -rf {} +
         draft='' receiver=''
         watch_for_silence </dev/null >/dev/null 2>&1 3<&- &
         watcher=$!
@@ -45,7 +45,7 @@
     }
 
     # sizes NAME...: the size and the name of each that is there.
-    sizes() { answer $(cd "$cache" && { touch -c "$@"; wc -c "$@"; } 2>/dev/null); }
+    sizes() { answer $(cd "$cache" && { touch -ac "$@"; wc -c "$@"; } 2>/dev/null); }
 
     # Hosts may share a home, so the number of the process is not enough.
     name_draft() { draft="$cache/$1.$(uname -n).$$"; }
@@ -63,7 +63,7 @@
 
     # find_java VERSION FOLDER: the home of that version or a later one, or nothing. FOLDER is that of unpack_java.
     find_java() {
-        touch -c "$cache/$2"
+        touch -ac "$cache/$2"
         for java in "${JAVA_HOME:-}" "$cache/$2" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
             /Library/Java/JavaVirtualMachines/*/Contents/Home; do
             is_java "$1" && answer "$java" && return
@@ -85,6 +85,33 @@
         mv "$draft/$2" "$cache" || [ -x "$java/bin/java" ] || cannot_write # another run may have been faster
         rm -rf "$draft"
         answer
+    }
+
+    # share_classes JAR...: an option with which a worker starts sooner. The first worker that runs a call lists its
+    # classes, and the next start makes an archive of them, for these very files and this Java.
+    share_classes() {
+        name=$(printf '%032x-classes' "$(cd "$cache" && ls -i "$@" "$java/release" | cksum | cut -d ' ' -f 1)")
+        list=$(grep -ls dev/hypha/core/Invocation "$cache/$name".list.* | head -n 1)
+        [ -z "$list" ] || archive_classes "$@" </dev/null >/dev/null 2>&1
+        if [ -e "$cache/$name" ]; then
+            touch -a "$cache/$name"
+            answer "-XX:SharedArchiveFile=$cache/$name"
+        else
+            name_draft "$name.list"
+            answer "-XX:DumpLoadedClassList=$draft"
+        fi
+    }
+
+    # A failure leaves an empty archive, which the JVM ignores, so that no later start tries again.
+    archive_classes() {
+        name_draft "$name"
+        mkdir "$draft"
+        sed -e '/ source: /d' -e '$d' "$list" >"$draft/list" # without the program's loaders, and a line that is cut off
+        jars=''
+        for jar; do jars="$jars:$cache/$jar"; done
+        "$java/bin/java" -Xshare:dump "-XX:SharedClassListFile=$draft/list" "-XX:SharedArchiveFile=$draft/$name" \
+            --enable-native-access=ALL-UNNAMED -cp "${jars#:}" && mv -f "$draft/$name" "$cache" || touch "$cache/$name"
+        rm -rf "$draft" "$cache/$name".list.*
     }
 
     # start_worker ARGUMENT...: the worker takes over the input and the output, and watches for silence itself.
