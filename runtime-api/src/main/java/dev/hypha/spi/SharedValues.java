@@ -47,4 +47,12 @@ public abstract class SharedValues {
     /// @param <T> the type of the value
     /// @return the value
     public abstract <T> T get(DistributedRuntime runtime, Shared<T> shared);
+
+    /// Names the bytes of a value. Unlike its key, this is the same each time that they are shared.
+    ///
+    /// @param shared the reference
+    /// @return a string that gives no right to read it
+    public String contentOf(Shared<?> shared) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot name the content of a value");
+    }
 }

@@ -80,9 +80,10 @@ final class Run extends Launcher {
     }
 
     private void end() {
-        Optional<String> report = summary.text();
-        workers.end(hasReturned);
-        report.ifPresent(messages::say);
+        // After Ctrl-C, ending the workers loses calls, which are no failures to report.
+ Optional<String> atInterruption = summary.text();
+ workers.end(hasReturned);
+ (hasReturned ? summary.text() : atInterruption).ifPresent(messages::say);
         if (hasReturned && !wasOpened) {
             messages.say(
                     "the workers got no calls, because the program did not call DistributedRuntime.open() without arguments");

@@ -19,4 +19,9 @@ public final class NodeValues extends SharedValues {
             throw new CancellationException("the thread was interrupted while it waited for a shared value");
         }
     }
+
+    @Override
+    public String contentOf(Shared<?> shared) {
+        return ValueKey.parse(shared.key()).digest();
+    }
 }

@@ -1,5 +1,8 @@
 package dev.hypha.core.internal.remember;
 
+import dev.hypha.Shared;
+import dev.hypha.spi.SharedValues;
+
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
@@ -49,7 +52,8 @@ record CanonicalValues(ValueCodec leaves) implements ValueCodec {
                 out.writeString("string");
                 out.writeString(text);
             }
-            case Record record -> writeRecord(record, out);
+            case Shared<?> shared -> writeInOrder("shared", List.of(SharedValues.find().contentOf(shared)), out);
+case Record record -> writeRecord(record, out);
             case Object[] array -> writeInOrder(array.getClass().getName(), Arrays.asList(array), out);
             case Object other when other.getClass().getClassLoader() != null -> writeLeaf(other, out);
             case SequencedSet<?> set -> writeInOrder("ordered set", set, out);

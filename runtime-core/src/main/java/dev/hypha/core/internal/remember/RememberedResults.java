@@ -1,5 +1,7 @@
 package dev.hypha.core.internal.remember;
 
+import dev.hypha.spi.SharedValues;
+
 import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.checkpoint.CheckpointStore;
@@ -84,7 +86,7 @@ public final class RememberedResults {
     public <R> void add(CallKey key, Call<R> call, @Nullable R result) {
         try {
             WireWriter out = new WireWriter(codecOf(call), ByteBuffer.allocate(FIRST_BYTES));
-            call.function().writeResult(result, out);
+            ScopedValue.where(SharedValues.STORING, true).run(() -> call.function().writeResult(result, out));
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
             writer.add(key, bytes);

@@ -85,6 +85,7 @@ public final class WorkerMain {
 
     private void run() {
         System.setIn(InputStream.nullInputStream()); // no function may take the heartbeats
+Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha-run-children"));
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-input"), this::readLine).start();
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();
         try {
@@ -156,7 +157,6 @@ public final class WorkerMain {
                     .name("hypha-run-end")
                     .start(() -> {
                         node.ifPresent(ClusterRuntime::kill);
-                        killChildren();
                         System.exit(exitCode);
                     })
                     .join(CLOSING_MAX);
