@@ -41,6 +41,7 @@ final class CallsWriter {
     private final Optional<ProcessModel> process;
     private final ClassName name;
     private final Map<FunctionModel, ClassName> descriptors = new LinkedHashMap<>();
+    private final Map<FunctionModel, String> constants = new LinkedHashMap<>();
 
     CallsWriter(Elements elements, Types types, ClassModel model, Optional<ProcessModel> process) {
         this.elements = elements;
@@ -57,7 +58,13 @@ final class CallsWriter {
         GeneratedNames names = new GeneratedNames(
                 variables, model.namesInInvocations(), name.simpleName(), DescriptorWriter.ARGUMENTS);
         process.ifPresent(_ -> names.reserve(ProcessWriter.NAME));
-        model.functions().forEach(each -> descriptors.put(each, name.nestedClass(names.next(each.methodName()))));
+        for (FunctionModel each : model.functions()) {
+            String chosen = names.next(each.methodName());
+            constants.put(each, GeneratedNames.constant(chosen));
+            // A class of the unnamed package has no longer name, by which it could be reached if it were hidden.
+            boolean hides = model.usesUnnamed(chosen);
+            descriptors.put(each, name.nestedClass(hides ? chosen + "_" : chosen));
+        }
     }
 
     /// Writes the class.
@@ -85,8 +92,8 @@ final class CallsWriter {
 
     /// The qualified names of the constants with the descriptors.
     List<CodeBlock> constants() {
-        return descriptors.values().stream()
-                .map(each -> CodeBlock.of("$T.$L", name, GeneratedNames.constant(each.simpleName())))
+        return constants.values().stream()
+                .map(each -> CodeBlock.of("$T.$L", name, each))
                 .toList();
     }
 
@@ -113,7 +120,7 @@ final class CallsWriter {
                 ClassName.get(FunctionDescriptor.class),
                 WildcardTypeName.subtypeOf(Object.class),
                 TypeNames.result(function.signature().result().type()));
-        return FieldSpec.builder(type, GeneratedNames.constant(descriptor.simpleName()))
+        return FieldSpec.builder(type, constants.get(function))
                 .addJavadoc("The function of [#$L].", function.methodName())
                 .addModifiers(Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                 .initializer("$T.INSTANCE", descriptor)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -56,5 +57,12 @@ record ClassModel(TypeElement owner, List<FunctionModel> functions, Map<String, 
         Map<String, TypeElement> all = new TreeMap<>(listed);
         functions.forEach(each -> all.putAll(each.signature().applicationTypes()));
         return all;
+    }
+
+    /// Whether the class, or a type of its signatures, is in a top-level class of this name without a package.
+    boolean usesUnnamed(String simpleName) {
+        return Stream.concat(Stream.of(owner), wireTypes().values().stream())
+                .anyMatch(each ->
+                        ClassName.get(each).topLevelClassName().canonicalName().equals(simpleName));
     }
 }

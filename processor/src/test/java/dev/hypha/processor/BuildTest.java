@@ -141,10 +141,14 @@ final class BuildTest {
         Compilation compilation = Compiler.javac()
                 .withProcessors(new DistributedFunctionProcessor())
                 .compile(JavaFileObjects.forSourceString("Hello", """
+                        record Reply() {}
                         class Hello {
                             record Name(String text) {}
                             @dev.hypha.annotations.DistributedFunction static Name greet(Name name) { return name; }
                             static Object call() { return HelloCalls.greet(new Name("you")); }
+                            @dev.hypha.annotations.DistributedFunction static Reply hello() { return null; }
+                            @dev.hypha.annotations.DistributedFunction static Reply reply() { return null; }
+                            static Object[] functions = {HelloCalls.HELLO, HelloCalls.REPLY};
                         }
                         """));
 
