@@ -24,11 +24,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,6 +80,15 @@ class RememberTest {
         new CountDownLatch(1).await();
         return "";
     }
+
+    @DistributedFunction(idempotent = true)
+    static int draw(Object unused) {
+        return STARTS.incrementAndGet();
+    }
+
+    /// Defaults travel only if a signature has this type.
+    @DistributedFunction
+    static void configure(Properties unused) {}
 
     @DistributedFunction
     static String charge() {
@@ -164,6 +176,37 @@ class RememberTest {
         assertFalse(isRemembered(orderWith(Set.of("AaB", "B"))));
         assertFalse(isRemembered(orderWith(new LinkedHashSet<>(tags))));
         assertFalse(isRemembered(orderWith(new LinkedHashSet<>(tags.reversed()))));
+    }
+
+    @Test
+    void comparatorsAndDefaultsCount() throws InterruptedException {
+        Properties german = new Properties();
+        german.setProperty("language", "de");
+        for (Object each : List.of(
+                new Properties(),
+                new Properties(german),
+                new TreeSet<>(),
+                new TreeSet<>(String.CASE_INSENSITIVE_ORDER))) {
+            assertFalse(isRemembered(RememberTestCalls.draw(each)));
+            assertTrue(isRemembered(RememberTestCalls.draw(each)));
+        }
+    }
+
+    @Test
+    void equalCallsOfOneScopeKeepTheirOwnResults() {
+        Set<Integer> first = draws(2);
+        Set<Integer> second = draws(4);
+        assertEquals(4, second.size());
+        assertTrue(second.containsAll(first));
+    }
+
+    private Set<Integer> draws(int count) {
+        Set<Integer> results = new HashSet<>();
+        try (JoinScope<Integer> scope = newRun()) {
+            scope.each(Collections.nCopies(count, "dart"), RememberTestCalls::draw)
+                    .forEach(each -> results.add(each.orThrow()));
+        }
+        return results;
     }
 
     private static Order order(Set<String> tags) {

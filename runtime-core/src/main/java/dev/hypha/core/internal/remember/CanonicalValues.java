@@ -2,7 +2,6 @@ package dev.hypha.core.internal.remember;
 
 import dev.hypha.Shared;
 import dev.hypha.spi.SharedValues;
-
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.WireReader;
@@ -18,9 +17,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +55,11 @@ record CanonicalValues(ValueCodec leaves) implements ValueCodec {
                 out.writeString("string");
                 out.writeString(text);
             }
-            case Shared<?> shared -> writeInOrder("shared", List.of(SharedValues.find().contentOf(shared)), out);
-case Record record -> writeRecord(record, out);
+            case Shared<?> shared ->
+                writeInOrder("shared", List.of(SharedValues.find().contentOf(shared)), out);
+            case Record record -> writeRecord(record, out);
             case Object[] array -> writeInOrder(array.getClass().getName(), Arrays.asList(array), out);
-            case Object other when other.getClass().getClassLoader() != null -> writeLeaf(other, out);
+            case Object other when mayHaveMoreThanElements(other) -> writeLeaf(other, out);
             case SequencedSet<?> set -> writeInOrder("ordered set", set, out);
             case SequencedMap<?, ?> map -> writeInOrder("ordered map", map.entrySet(), out);
             case Set<?> set -> writeInAnyOrder("set", set, out);
@@ -66,6 +70,16 @@ case Record record -> writeRecord(record, out);
                 writeInOrder("optional", optional.stream().toList(), out);
             default -> writeLeaf(value, out);
         }
+    }
+
+    /// Such as a comparator, defaults, or the fields of a class that is not the JDK's.
+    private static boolean mayHaveMoreThanElements(Object value) {
+        return switch (value) {
+            case SortedSet<?> set when set.comparator() != null -> true;
+            case SortedMap<?, ?> map when map.comparator() != null -> true;
+            case Properties _, Queue<?> _ -> true;
+            default -> value.getClass().getClassLoader() != null;
+        };
     }
 
     private void writeRecord(Record record, WireWriter out) {

@@ -16,18 +16,24 @@ final class EarlierResults {
     private static final Logger LOG = NodeLog.of(EarlierResults.class);
     private static final int SMALL_BYTES = 256;
 
+    /// Up to this size, reading a whole piece for one result wastes most of it. So these stay in memory while they fit.
+    private static final int MEDIUM_BYTES = 64 << 10;
+
     private final CheckpointStore store;
     private final Map<CallKey, byte[]> small = new HashMap<>();
     private final Map<CallKey, CheckpointKey> large = new HashMap<>();
 
-    /// A program asks in about the order in which its results were stored.
+    /// Most programs ask in about the order in which its results were stored.
     private Map<CallKey, byte[]> lastPiece = Map.of();
+
+    private long roomBytes = Runtime.getRuntime().maxMemory() / 16;
 
     EarlierResults(CheckpointStore store) {
         this.store = store;
         for (CheckpointKey piece : store.list(ResultPiece.SCOPE)) {
             read(piece).forEach((key, result) -> {
-                if (result.length <= SMALL_BYTES) {
+                if (result.length <= Math.clamp(roomBytes, SMALL_BYTES, MEDIUM_BYTES)) {
+                    roomBytes -= result.length;
                     small.put(key, result);
                 } else {
                     small.remove(key);

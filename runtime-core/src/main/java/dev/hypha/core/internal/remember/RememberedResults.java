@@ -1,18 +1,21 @@
 package dev.hypha.core.internal.remember;
 
-import dev.hypha.spi.SharedValues;
-
 import dev.hypha.Call;
 import dev.hypha.Outcome;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.FileCheckpointStore;
+import dev.hypha.spi.SharedValues;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireWriter;
 import dev.hypha.spi.internal.Launcher;
 import dev.hypha.spi.internal.NodeLog;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +36,7 @@ public final class RememberedResults {
     private final CheckpointStore store;
     private final EarlierResults earlier;
     private final ResultWriter writer;
+    private final Map<CallKey, Integer> occurrences = new ConcurrentHashMap<>();
     private final LongAdder found = new LongAdder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -49,7 +53,7 @@ public final class RememberedResults {
         writer.start();
     }
 
-    /// Returns empty if the arguments cannot be encoded, which the call itself reports.
+    /// Counts a call, and returns its key. Empty if the arguments cannot be encoded, which the call itself reports.
     public Optional<CallKey> keyOf(Call<?> call) {
         if (!call.function().traits().idempotent()) {
             throw new IllegalArgumentException(
@@ -58,7 +62,8 @@ public final class RememberedResults {
                             + " or spawn it in another scope");
         }
         try {
-            return Optional.of(CallKey.of(call, call.function(), codecs.apply(call)));
+            CallKey key = CallKey.of(call, call.function(), codecs.apply(call));
+            return Optional.of(key.repeated(occurrences.merge(key, 1, Integer::sum) - 1));
         } catch (RuntimeException | StackOverflowError e) {
             warnOnce("stored", e);
             return Optional.empty();
@@ -69,9 +74,11 @@ public final class RememberedResults {
     public <R> Optional<Outcome.Success<@Nullable R>> find(CallKey key, Call<R> call) {
         try {
             return earlier.find(key).map(bytes -> {
-                WireReader in = new WireReader(codecOf(call), ByteBuffer.wrap(bytes));
+                Map<Class<?>, Set<String>> storedFields = new HashMap<>();
+                WireReader in = new WireReader(codecs.apply(call).forStore(storedFields::put), ByteBuffer.wrap(bytes));
                 @Nullable R result = call.function().readResult(in);
                 in.expectEnd();
+                storedFields.forEach(RememberedResults::checkComplete);
                 found.increment();
                 Launcher.current().ifPresent(Launcher::countRemembered);
                 return new Outcome.Success<@Nullable R>(result);
@@ -82,21 +89,35 @@ public final class RememberedResults {
         }
     }
 
+    /// The codec fills a field that was added or renamed with zero, which no call has returned.
+    private static void checkComplete(Class<?> type, Set<String> storedFields) {
+        if (storedFields.isEmpty() && !type.isRecord()) {
+            return; // it has a form of its own
+        }
+        for (Class<?> each = type; each != null && each.getClassLoader() != null; each = each.getSuperclass()) {
+            for (Field field : each.getDeclaredFields()) {
+                boolean travels = (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
+                if (travels && !storedFields.contains(field.getName())) {
+                    throw new IllegalStateException(
+                            type.getName() + " was stored without its field " + field.getName());
+                }
+            }
+        }
+    }
+
     /// Encodes a result now, and stores it soon. It may wait for the disk.
     public <R> void add(CallKey key, Call<R> call, @Nullable R result) {
         try {
-            WireWriter out = new WireWriter(codecOf(call), ByteBuffer.allocate(FIRST_BYTES));
-            ScopedValue.where(SharedValues.STORING, true).run(() -> call.function().writeResult(result, out));
+            WireWriter out =
+                    new WireWriter(codecs.apply(call).forStore((_, _) -> {}), ByteBuffer.allocate(FIRST_BYTES));
+            ScopedValue.where(SharedValues.STORING, true)
+                    .run(() -> call.function().writeResult(result, out));
             byte[] bytes = new byte[out.buffer().position()];
             out.buffer().get(0, bytes);
             writer.add(key, bytes);
         } catch (RuntimeException e) {
             warnOnce("stored", e);
         }
-    }
-
-    private ValueCodec codecOf(Call<?> call) {
-        return codecs.apply(call).forStore((_, _) -> {});
     }
 
     private void warnOnce(String action, Throwable cause) {
