@@ -22,12 +22,15 @@ class Thumbnails {
     }
 
     static Call<byte[]> callFor(File photo) {
+        byte[] bytes = {};
         try {
-            return ThumbnailsCalls.shrink(Files.readAllBytes(photo.toPath()), 256).named(photo.getName())
-                    .timeLimit(Duration.ofMinutes(1)).retrying(RetryPolicy.upTo(3).except(IOException.class));
+            if (photo.length() > 60_000_000) throw new IOException("more than 60 MB");
+            bytes = Files.readAllBytes(photo.toPath());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            ProgressLine.printAbove(System.out, photo + " is not read, and so counts as no image: " + e);
         }
+        return ThumbnailsCalls.shrink(bytes, 256).named(photo.getName())
+                .timeLimit(Duration.ofMinutes(1)).retrying(RetryPolicy.upTo(3).except(IOException.class));
     }
 
     public static void main(String[] arguments) throws IOException {

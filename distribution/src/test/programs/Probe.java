@@ -21,7 +21,8 @@ class Probe {
     }
 
     @DistributedFunction
-    static long startChild() throws IOException {
+    static long startChild() throws Exception {
+        new ProcessBuilder("cat").inheritIO().start().waitFor(); // would never end if it got the heartbeats
         return new ProcessBuilder("sleep", "600").start().pid();
     }
 
@@ -61,6 +62,12 @@ class Probe {
             case "flood" -> runtime.spawn(ProbeCalls.flood(Integer.parseInt(words[1]))).join();
             case "fail" -> runtime.spawn(ProbeCalls.fail(Integer.parseInt(words[1]))).outcome().getClass();
             case "dial" -> dial(runtime, words[1]);
+            case "hook" -> {
+                Call<Greeting> never = ProbeCalls.greet("late").on(Placement.ANY.requiring("gpu", 1));
+                var last = new FutureTask<>(() -> runtime.spawn(never.retrying(RetryPolicy.during(Duration.ofHours(1)))).join());
+                Runtime.getRuntime().addShutdownHook(new Thread(last));
+                yield "waits for a call at the end";
+            }
             case "exit" -> {
                 System.exit(Integer.parseInt(words[1]));
                 yield "";

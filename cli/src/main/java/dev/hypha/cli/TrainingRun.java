@@ -76,7 +76,7 @@ final class TrainingRun {
         command("ca", "issue", "worker", "--ip", "127.0.0.1");
         command("ca", "issue", "operator", "--client");
         command("cert", "status");
-command("run", "--help");
+        command("run", "--help");
         node(List.of(), List.of());
         node(
                 List.of("--directory", folder.resolve("worker").toString(), "--policy", policy()),

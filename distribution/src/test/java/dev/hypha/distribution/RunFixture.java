@@ -31,7 +31,8 @@ abstract class RunFixture {
     private static final Path CACHE = Path.of("target/run-cache").toAbsolutePath();
 
     /// The JVMs of short forms start with less work.
-    private static final List<String> JVM_OPTIONS = Trial.FULL ? List.of() : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> JVM_OPTIONS =
+            Trial.FULL ? List.of() : List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
@@ -61,7 +62,7 @@ abstract class RunFixture {
                 List.of(join(words, "env", "--default-signal=INT", Programs.HOME.resolve("bin/hypha"))));
         builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
         // With -Xshare, the launcher makes no cache of classes in the background.
-builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.join(" ", JVM_OPTIONS));
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.join(" ", JVM_OPTIONS));
         ChildJvm process = ChildJvm.start(builder.directory(folder.toFile()));
         started.push(process);
         return process;
@@ -70,12 +71,7 @@ builder.environment().put("JDK_JAVA_OPTIONS", "-Xshare:auto -Xmx512m " + String.
     /// Runs a program with workers of its own.
     ChildJvm run(Object... words) throws IOException {
         return hypha(join(
-                join(
-                        words,
-                        JVM_OPTIONS.stream()
-                                .map(option -> "-J" + option)
-                                .toArray()),
-                "run"));
+                join(words, JVM_OPTIONS.stream().map(option -> "-J" + option).toArray()), "run"));
     }
 
     ChildJvm runOn(String hosts, Object... words) throws IOException {

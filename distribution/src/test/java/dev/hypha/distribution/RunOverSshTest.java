@@ -1,7 +1,5 @@
 package dev.hypha.distribution;
 
-import java.nio.file.Files;
-
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +9,7 @@ import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.PortClaims;
 import dev.hypha.testkit.internal.Trial;
+import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -83,8 +82,11 @@ class RunOverSshTest extends RunFixture {
         ChildJvm second = runOn("big", "-J-Xlog:class+load:file=../loaded", editedProbe());
 
         assertHas(ask(second, "greet you"), "second edition");
+        assertEquals("[UTF-8]", ask(second, "property sun.jnu.encoding"));
         assertHas(second.output(), "big: sending Probe.jar (");
-assertTrue(Files.readString(host.home.resolveSibling("loaded")).contains("dev.hypha.core.Node source: shared"), "the classes of the first worker are archived");
+        assertTrue(
+                Files.readString(host.home.resolveSibling("loaded")).contains("dev.hypha.core.Node source: shared"),
+                "the classes of the first worker are archived");
         assertHas(ask(first, "greet me"), "first edition");
         assertEquals("connected", ask(first, "dial tcp://127.0.0.1:" + port));
         assertHas(ask(second, "dial tcp://127.0.0.1:" + port), "HYP-RUN-003", "HYP-SEC-");
@@ -92,6 +94,7 @@ assertTrue(Files.readString(host.home.resolveSibling("loaded")).contains("dev.hy
         ask(first, "child");
         ask(second, "child");
         assertTrue(host.processes().size() >= 4, "two workers and their children");
+        ask(first, "hook");
         first.signal("INT");
         second.kill();
         assertHas(first.endsWith(130), "3 succeeded");

@@ -17,10 +17,10 @@ class RunSpeedTest extends RunFixture {
     void withCachedFilesTheFirstResultOverSshTakesAtMostTwiceTheStartOfANode() throws Exception {
         host("big", "");
         for (int run = 0; run < 2; run++) { // the second one archives the classes of the first
-ChildJvm probe = runOn("big", PROBE);
-ask(probe, "property user.name");
-finish(probe);
-}
+            ChildJvm probe = runOn("big", PROBE);
+            ask(probe, "property user.name");
+            finish(probe);
+        }
         double[] ratios = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long begun = System.nanoTime();

@@ -11,6 +11,7 @@ import java.awt.Color;
 import java.awt.Graphics;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +52,7 @@ class ThumbnailsTest extends RunFixture {
         String output = runOn("big-1,big-2", SAMPLE, "in", "out").endsWith(0);
 
         System.out.println(first.output() + "\n" + output);
-        assertHas(output, " remembered", "in/notes.txt: ", "not an image", "1 threw");
+        assertHas(output, " remembered", "in/notes.txt: ", "not an image", "in/film.mp4 is not read", "2 threw");
         assertFalse(output.contains("sending") || output.contains("WARN"), output);
         run("--workers", 1, program("PlainLoop.java"), SAMPLE, "in", "plain").endsWith(0);
         for (String each : photos) {
@@ -80,6 +81,9 @@ class ThumbnailsTest extends RunFixture {
         }
         List<String> photos = namesIn("in");
         Files.writeString(in.resolve("notes.txt"), "buy film");
+        try (RandomAccessFile film = new RandomAccessFile(in.resolve("film.mp4").toFile(), "rw")) {
+            film.setLength(3_000_000_000L);
+        }
         return photos;
     }
 

@@ -18,8 +18,9 @@ final class SharedSerializer extends ImmutableSerializer<Shared<?>> {
     @Override
     public void write(WriteContext context, Shared<?> value) {
         if (SharedValues.STORING.isBound()) {
-            throw new WireException("HYP-SHARE-004 a durable call or remember cannot store a Shared, as the value ends with"
-                    + " its share; pass the path or id of the data, and load it in the function");
+            throw new WireException(
+                    "HYP-SHARE-004 a durable call or remember cannot store a Shared, as the value ends with"
+                            + " its share; pass the path or id of the data, and load it in the function");
         }
         context.writeString(value.key());
     }

@@ -1,5 +1,8 @@
 package dev.hypha.blobs;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.hypha.Call;
 import dev.hypha.JoinScope;
 import dev.hypha.Shared;
@@ -9,8 +12,6 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Shared values in a scope that remembers. Each run shares its values under new keys.
 class RememberedSharesTest {
@@ -27,7 +28,8 @@ class RememberedSharesTest {
         return text;
     }
 
-    private <R> boolean isRemembered(String text, Function<Shared<String>, Call<R>> function) throws InterruptedException {
+    private <R> boolean isRemembered(String text, Function<Shared<String>, Call<R>> function)
+            throws InterruptedException {
         try (LocalRuntime runtime = LocalRuntime.start();
                 Share<String> share = Sharing.of(runtime).put(text);
                 JoinScope<R> scope = runtime.<R>scope().remember(folder)) {

@@ -105,7 +105,7 @@ public final class ClassJars {
         return ByteBuffer.wrap(classFile).getShort(VERSION_OFFSET) == ClassFile.JAVA_5_VERSION;
     }
 
-    /// Writes a folder as a jar, and returns the jar's path.
+    /// Writes a folder as a jar, without `.git`, `.env` and the like at its top. Returns the jar's path.
     public static String pack(Path folder, Path jar) throws IOException {
         Path made = jar.resolveSibling(
                 jar.getFileName() + "." + ProcessHandle.current().pid());
@@ -128,6 +128,7 @@ public final class ClassJars {
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             // Folders too, by which a program lists its resources.
             files = all.skip(1)
+                    .filter(each -> !folder.relativize(each).toString().startsWith("."))
                     .filter(each -> Files.isRegularFile(each) || Files.isDirectory(each))
                     .sorted()
                     .toList();

@@ -10,19 +10,26 @@ import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.console.Console;
 import dev.hypha.console.Tokens;
 import dev.hypha.security.SpiffeId;
+import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Launcher;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// One run: starts the workers, runs the program, and cleans up when the JVM ends.
 final class Run extends Launcher {
+    private static final Duration AFTER_END = Duration.ofSeconds(1);
+
     private final Program program;
     private final Workers workers;
     private final Messages messages;
     private final Summary summary = new Summary();
+    private final Set<ClusterRuntime> openClients = ConcurrentHashMap.newKeySet();
     private volatile boolean wasOpened;
     private volatile boolean hasReturned;
 
@@ -56,7 +63,10 @@ final class Run extends Launcher {
         @Nullable ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(program.classes());
         try {
-            return workers.connect(program, summary);
+            ClusterRuntime client = workers.connect(program, summary);
+            openClients.add(client);
+            var _ = client.left().thenRun(() -> openClients.remove(client));
+            return client;
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -81,12 +91,22 @@ final class Run extends Launcher {
 
     private void end() {
         // After Ctrl-C, ending the workers loses calls, which are no failures to report.
- Optional<String> atInterruption = summary.text();
- workers.end(hasReturned);
- (hasReturned ? summary.text() : atInterruption).ifPresent(messages::say);
+        Optional<String> atInterruption = summary.text();
+        workers.end(hasReturned);
+        new BackgroundLoop("hypha-run-clients", this::failLateCalls).startAfter(AFTER_END);
+        (hasReturned ? summary.text() : atInterruption).ifPresent(messages::say);
         if (hasReturned && !wasOpened) {
             messages.say(
                     "the workers got no calls, because the program did not call DistributedRuntime.open() without arguments");
         }
+    }
+
+    /// If the JVM is still there, a shutdown hook of the program may wait for workers that never come back.
+    private Duration failLateCalls() {
+        for (ClusterRuntime each : openClients) {
+            openClients.remove(each);
+            each.kill();
+        }
+        return AFTER_END;
     }
 }

@@ -3,6 +3,8 @@ package dev.hypha.cli.internal.run;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,6 +98,46 @@ class ProgramTest {
         Path jar = Path.of(ClassJars.pack(folder.resolve("thin"), folder.resolve("thin.jar")));
         assertEquals(List.of(jar, library), read(jar).jars());
         assertEquals("shop.One", MainMethod.of(read(jar)).type().getName());
+    }
+
+    @Test
+    void anEditedSourceWinsOverOlderClassesInItsFolder() throws IOException {
+        Files.setLastModifiedTime(write("app/Old.class", ""), FileTime.fromMillis(0));
+        assertEquals(
+                "Edited",
+                read(write("app/Edited.java", "void main() {}").getParent()).mainClass());
+    }
+
+    @Test
+    void aResultIsNotRememberedAfterItsFieldWasRenamed() throws Exception {
+        String source = """
+                class Bills {
+                    record Bill(long cents) {}
+                    @dev.hypha.annotations.DistributedFunction(idempotent = true)
+                    static Bill bill() { return new Bill(500); }
+                    void main(String[] folder) throws Exception {
+                        Thread.currentThread().setContextClassLoader(Bills.class.getClassLoader());
+                        try (var runtime = dev.hypha.local.LocalRuntime.start();
+                                var scope = runtime.<Bill>scope().remember(java.nio.file.Path.of(folder[0]))) {
+                            if (scope.spawn(BillsCalls.bill()).join().cents() != 500) throw new AssertionError();
+                        }
+                    }
+                }""";
+        for (String field : List.of("cents", "amount")) {
+            assertTrue(MainMethod.of(read(write("Bills.java", source.replace("cents", field))))
+                    .run(List.of(folder.resolve("done").toString())));
+        }
+    }
+
+    @Test
+    void aFolderIsPackedWithoutHiddenFilesAndALargeOneGetsAWarning() throws IOException {
+        write("app/.env", "secret");
+        write("app/META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nMain-Class: App\n");
+        Program program = read(write("app/data.csv", "x".repeat(11_000_000)).getParent());
+
+        assertNotNull(program.classes().getResource("data.csv"));
+        assertNull(program.classes().getResource(".env"));
+        assertHas(compiler, "workers get all 11 MB");
     }
 
     @Test

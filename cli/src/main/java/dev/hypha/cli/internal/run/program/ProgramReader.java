@@ -21,8 +21,10 @@ import java.util.stream.Stream;
 
 /// Makes jars of sources and folders, and finds the libraries and the main class.
 ///
-/// @param compilerOutput gets the messages of javac
-public record ProgramReader(RunCache cache, PrintWriter compilerOutput) {
+/// @param warnings also gets the messages of javac
+public record ProgramReader(RunCache cache, PrintWriter warnings) {
+    private static final long LARGE_FOLDER_BYTES = 10_000_000;
+
     /// Reads what a command line names.
     ///
     /// @param files source files, or one jar or folder
@@ -36,9 +38,8 @@ public record ProgramReader(RunCache cache, PrintWriter compilerOutput) {
             }
         }
         List<Path> sources = sourcesOf(files);
-        Path code = sources.isEmpty()
-                ? files.getFirst()
-                : new SourceCompiler(cache, compilerOutput).compile(sources, libraries);
+        Path code =
+                sources.isEmpty() ? files.getFirst() : new SourceCompiler(cache, warnings).compile(sources, libraries);
         Set<Path> all = new LinkedHashSet<>();
         add(new ClassPathEntry(code), all);
         all.addAll(libraries);
@@ -70,18 +71,24 @@ public record ProgramReader(RunCache cache, PrintWriter compilerOutput) {
         entry.problem().ifPresent(problem -> {
             throw LaunchException.ofProgram(entry + " " + problem + "; name a .java file, a jar or a folder");
         });
-        if (jars.add(cache.asJar(entry.path()))) {
+        Path jar = cache.asJar(entry.path());
+        if (entry.isFolder() && Files.size(jar) > LARGE_FOLDER_BYTES) {
+            warnings.println("hypha: workers get all " + Files.size(jar) / 1_000_000 + " MB of the folder " + entry
+                    + ", and again after each change; keep data out of the class path");
+        }
+        if (jars.add(jar)) {
             for (ClassPathEntry named : entry.named()) {
                 add(named, jars);
             }
         }
     }
 
-    /// Returns none for a program that is compiled.
+    /// Returns none for a program that is compiled. In a folder with both sources and classes, the newer ones count.
     private static List<Path> sourcesOf(List<Path> files) throws IOException {
         Path first = files.getFirst();
         if (Files.isDirectory(first)) {
-            return filesBelow(first, ".class").isEmpty() ? filesBelow(first, ".java") : List.of();
+            List<Path> sources = filesBelow(first, ".java");
+            return lastChange(sources) > lastChange(filesBelow(first, ".class")) ? sources : List.of();
         }
         for (Path each : files) {
             if (!Files.exists(each)) {
@@ -89,6 +96,13 @@ public record ProgramReader(RunCache cache, PrintWriter compilerOutput) {
             }
         }
         return first.toString().endsWith(".java") ? files : List.of();
+    }
+
+    private static long lastChange(List<Path> files) {
+        return files.stream()
+                .mapToLong(file -> file.toFile().lastModified())
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     private static List<Path> filesBelow(Path folder, String ending) throws IOException {

@@ -1,7 +1,9 @@
 package dev.hypha.cli.internal.run.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.cli.internal.classpath.ClassPathEntry;
-import dev.hypha.spi.Catalogue;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -16,7 +18,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.ZipFile;
 
 /// Chooses those of Hypha's jars that a program's workers need. The others are more than nine tenths of the bytes.
 public final class WorkerJars {
@@ -42,14 +43,9 @@ public final class WorkerJars {
                 .filter(Files::exists)
                 .toList();
         Set<Path> needed = all.stream().filter(WorkerJars::isCore).collect(Collectors.toCollection(HashSet::new));
-        Queue<Path> unread = new ArrayDeque<>();
-        for (Path jar : program.jars()) {
-            if (unread.isEmpty() || hasFunctions(jar)) {
-                unread.add(jar);
-            }
-        }
+        Queue<Path> unread = new ArrayDeque<>(program.jars());
         while (!unread.isEmpty()) {
-            for (String used : JarClasses.usedBy(cache.asJar(unread.remove()))) {
+            for (String used : usedBy(cache.asJar(unread.remove()), cache)) {
                 entryWith(used, program)
                         .filter(all::contains)
                         .filter(needed::add)
@@ -69,10 +65,10 @@ public final class WorkerJars {
         return IS_CORE.matcher(entry.toString().replace('\\', '/')).find();
     }
 
-    private static boolean hasFunctions(Path jar) throws IOException {
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            return zip.getEntry("META-INF/services/" + Catalogue.class.getName()) != null;
-        }
+    /// Reads a jar only once for all runs, because large libraries take seconds.
+    private static List<String> usedBy(Path jar, RunCache cache) throws IOException {
+        String hash = Digest.of(UTF_8.encode(jar + " " + Files.size(jar) + " " + Files.getLastModifiedTime(jar)));
+        return Files.readAllLines(cache.file(hash, "used-classes", file -> Files.write(file, JarClasses.usedBy(jar))));
     }
 
     /// The jar or folder from which the program gets a class.

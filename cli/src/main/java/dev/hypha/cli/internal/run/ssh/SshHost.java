@@ -32,10 +32,16 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
             String address = target.address(own);
             sendMissing(shell, jars.all());
             findOrSendJava(shell);
-String classCache = shell.call("share_classes", jars.ofHypha().stream().map(ShippedFile::name).toList());
+            String classCache = shell.call(
+                    "share_classes",
+                    jars.ofHypha().stream().map(ShippedFile::name).toList());
             var _ = shell.call(
                     "start_worker",
-                    WorkerMain.javaArguments(WorkerMain.withClassCache(javaOptions, classCache), classPath(folder, jars.ofHypha()), ":", classPath(folder, jars.ofProgram())));
+                    WorkerMain.javaArguments(
+                            WorkerMain.withClassCache(javaOptions, classCache),
+                            classPath(folder, jars.ofHypha()),
+                            ":",
+                            classPath(folder, jars.ofProgram())));
             return new Host.Started(shell.process(), new Endpoint.Tcp(own, port), address);
         } catch (IOException | InterruptedException | RuntimeException e) {
             shell.process().destroy();

@@ -1,7 +1,5 @@
 package dev.hypha.cli.internal.run.worker;
 
-import java.util.stream.Stream;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.ThrowableData;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A worker that lives as long as its standard input does. The lines there are:
@@ -37,6 +36,9 @@ public final class WorkerMain {
     public static final String FINISH = "finish";
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
+    /// The exit code after silence.
+    public static final int DESERTED = 75;
+
     /// How long detached calls may go on after [#FINISH].
     public static final Duration FINISH_MAX = Duration.ofSeconds(10);
 
@@ -48,7 +50,7 @@ public final class WorkerMain {
 
     private static final Duration FINISH_PAUSE = Duration.ofMillis(20);
 
-    private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    private final BufferedReader input = new BufferedReader(new InputStreamReader(takeInput(), UTF_8));
     private final AtomicInteger missedHeartbeats = new AtomicInteger();
     private final CompletableFuture<String> assignment = new CompletableFuture<>();
     private final WorkerList workers = new WorkerList();
@@ -76,16 +78,33 @@ public final class WorkerMain {
         if (options.stream().anyMatch(each -> each.matches("-X.*(AOT|[Ss]hare|Archive).*"))) {
             return options;
         }
-        return Stream.concat(Stream.of(cache, "-Xlog:aot*=off", "-Xlog:cds*=off"), options.stream()).toList();
+        return Stream.concat(Stream.of(cache, "-Xlog:aot*=off", "-Xlog:cds*=off"), options.stream())
+                .toList();
     }
 
     public static void main(String[] arguments) {
         new WorkerMain().run();
     }
 
+    /// Leaves functions an empty input, so that neither they nor the tools that they start take the heartbeats. Java
+    /// cannot move a file descriptor, so `cat` takes it over, and closing the original makes it `/dev/null`.
+    private static InputStream takeInput() {
+        InputStream original = System.in;
+        System.setIn(InputStream.nullInputStream());
+        try {
+            Process relay = new ProcessBuilder("cat")
+                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            original.close();
+            return relay.getInputStream();
+        } catch (IOException e) {
+            return original; // Windows
+        }
+    }
+
     private void run() {
-        System.setIn(InputStream.nullInputStream()); // no function may take the heartbeats
-Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha-run-children"));
+
+        Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha-run-children"));
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-input"), this::readLine).start();
         new BackgroundLoop(Thread.ofPlatform().name("hypha-run-silence"), this::countSilence).start();
         try {
@@ -130,7 +149,7 @@ Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha
 
     private Duration countSilence() {
         if (missedHeartbeats.incrementAndGet() > MISSED_HEARTBEATS_MAX) {
-            end(1);
+            end(DESERTED);
         }
         return HEARTBEAT;
     }
@@ -151,7 +170,7 @@ Runtime.getRuntime().addShutdownHook(new Thread(WorkerMain::killChildren, "hypha
     }
 
     /// Closes on another thread, because code of the program may hang, and so may printing to a dead link.
-    private void end(int exitCode) {
+    private synchronized void end(int exitCode) {
         try {
             Thread.ofPlatform()
                     .name("hypha-run-end")

@@ -39,6 +39,6 @@ public record LocalHost(String name, int workers, List<String> javaOptions) impl
         options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
         @Nullable String classCache = System.getProperty("hypha.aot.cache");
         options.addAll(javaOptions);
-return classCache == null ? options : WorkerMain.withClassCache(options, "-XX:AOTCache=" + classCache);
+        return classCache == null ? options : WorkerMain.withClassCache(options, "-XX:AOTCache=" + classCache);
     }
 }

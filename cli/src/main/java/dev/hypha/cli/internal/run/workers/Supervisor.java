@@ -6,6 +6,7 @@ import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.WorkerList;
+import dev.hypha.samples.workers.WorkerMain;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.transport.Backoff;
 import java.io.IOException;
@@ -71,7 +72,10 @@ final class Supervisor {
         try {
             int exitCode = startWorker().awaitEnd();
             isRunning = false;
-            report("the worker is lost (exit code " + exitCode + "), and starts again when its host answers");
+            String cause = exitCode == WorkerMain.DESERTED
+                    ? "the program was suspended or cut off for too long"
+                    : "exit code " + exitCode;
+            report("the worker is lost (" + cause + "), and starts again when its host answers");
             pauses.reset();
             return pauses.next();
         } catch (LaunchException e) {

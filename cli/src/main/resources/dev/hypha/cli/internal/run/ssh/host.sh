@@ -116,6 +116,8 @@
 
     # start_worker ARGUMENT...: the worker takes over the input and the output, and watches for silence itself.
     start_worker() {
+        # Without a locale that the host has, Java can use only ASCII in the names of files and in arguments.
+        case $(locale charmap 2>/dev/null) in '' | ANSI* | *ASCII) export LC_ALL=C.UTF-8 ;; esac
         kill $watcher
         wait $watcher 2>/dev/null
         answer
