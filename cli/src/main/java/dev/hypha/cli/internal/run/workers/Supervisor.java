@@ -6,7 +6,7 @@ import dev.hypha.cli.internal.run.report.Messages;
 import dev.hypha.cli.internal.run.report.WorkerOutput;
 import dev.hypha.cli.internal.run.worker.Assignment;
 import dev.hypha.cli.internal.run.worker.WorkerList;
-import dev.hypha.samples.workers.WorkerMain;
+import dev.hypha.cli.internal.run.worker.WorkerMain;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.transport.Backoff;
 import java.io.IOException;
