@@ -13,7 +13,7 @@ final class FailureClasses {
             "dev.hypha.Failure",
             "dev.hypha.cluster.ClusterControl",
             "dev.hypha.core.Choice",
-            "dev.hypha.core.Frames",
+            "dev.hypha.core.internal.callee.FunctionFrames",
             "dev.hypha.core.IncomingCalls",
             "dev.hypha.core.OrphanedCalls",
             "dev.hypha.core.SentFailures",

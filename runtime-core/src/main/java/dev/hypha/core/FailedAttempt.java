@@ -150,7 +150,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
 
     /// Whether the attempt has ended because this node took it back.
     private boolean isTakenBack() {
-        return source instanceof CallerLink link && CallerState.phase(state) != CallerState.Phase.UNWRITTEN
+        return (source instanceof CallerLink link && CallerState.phase(state) != CallerState.Phase.UNWRITTEN)
                 ? CallerState.phase(state) == CallerState.Phase.TAKEN_BACK
                         && (failure instanceof Failure.NotStarted
                                 || (!link.callee().reportsRoom()
