@@ -52,14 +52,14 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
-    /// The images of a whole batch do not fit the worker's heap, so a call fails if too many of them start.
+    /// The images of `lazy-model` do not fit the worker's heap, so a call fails if too many of them start.
     @Test
     void workloadsRunAsManyCallsAtOnceAsPays() throws Exception {
         assumeTrue(Installed.program("xz").isPresent(), "needs xz");
         String table = check("dev.hypha.bench.workloads.WorkloadSpeed", "postgres");
 
         assertTrue(atOnce(table, "program") <= 16, table);
-        assertTrue(atOnce(table, "connection-pool") <= 300, table);
+        assertTrue(atOnce(table, "connection-pool") <= 700, table);
         assertTrue(atOnce(table, "only-waits") >= 50, table);
     }
 

@@ -17,7 +17,7 @@ record Workload(String name, int calls, int threads, Body body, IntFunction<Call
     static final List<Workload> ALL = List.of(
             new Workload("pdf", Size.of(150, 4), 2, Documents::renderPdf, DocumentsCalls::renderPdf),
             new Workload("thumbnail", Size.of(100, 4), 2, Images::thumbnail, ImagesCalls::thumbnail),
-            new Workload("download-first", Size.of(100, 50), 4, Images::downloadFirst, ImagesCalls::downloadFirst),
+            new Workload("download-first", Size.of(100, 12), 4, Images::downloadFirst, ImagesCalls::downloadFirst),
             new Workload("service-between", Size.of(48, 8), 12, Images::serviceBetween, ImagesCalls::serviceBetween),
             new Workload("lazy-model", Size.of(100, 50), 2, Images::lazyModel, ImagesCalls::lazyModel),
             new Workload("one-engine", Size.of(200, 20), 2, Engines::oneEngine, EnginesCalls::oneEngine),
@@ -27,7 +27,7 @@ record Workload(String name, int calls, int threads, Body body, IntFunction<Call
             new Workload("thread-local", Size.of(1_000, 50), 2, Engines::threadLocal, EnginesCalls::threadLocal),
             new Workload(
                     "connection-pool",
-                    Size.of(3_000, 600),
+                    Size.of(3_000, 1_000),
                     16,
                     Services::connectionPool,
                     ServicesCalls::connectionPool),

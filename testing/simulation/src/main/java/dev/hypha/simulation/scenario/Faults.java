@@ -103,9 +103,11 @@ final class Faults {
     }
 
     private void hold(String node) {
-        boolean isLong = !journal.longHold && random.nextBoolean();
+        boolean isLong = !journal.troubles.contains(Trouble.SILENCE) && random.nextBoolean();
         Duration time = isLong ? LONG_HOLD : Mix.moment(random);
-        journal.longHold |= isLong;
+        if (isLong) {
+            journal.troubles.add(Trouble.SILENCE);
+        }
         int directions = random.nextInt(3);
         if (directions != 0) {
             cluster.network.holdInbound(node, time);
@@ -128,7 +130,7 @@ final class Faults {
         journal.troubles.addAll(List.of(Trouble.BROKEN_CONNECTION, Trouble.CHANGED_WORKERS));
         if (cluster.shape.realMembership()) {
             Duration silence = Duration.ofMillis(random.nextInt(1_200, 2_800));
-            journal.longHold = true;
+            journal.troubles.add(Trouble.SILENCE);
             cluster.network.holdOutbound(node.name(), silence);
             Thread.sleep(silence);
         }

@@ -20,9 +20,6 @@ final class Journal implements MixHost {
     final Set<String> killed = new HashSet<>();
     final List<Ban> bans = new ArrayList<>();
 
-    /// Whether the network has held bytes back for long.
-    boolean longHold;
-
     private final Scheduler scheduler = Scheduler.current();
     private int running;
 

@@ -48,8 +48,7 @@ final class TimeChecker {
     void check() {
         runs.forEach(this::checkBans);
         runs.forEach(this::checkTimeLimit);
-        boolean reachable =
-                !journal.longHold && !journal.circumstances().any(Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF);
+        boolean reachable = !journal.circumstances().any(Trouble.SILENCE, Trouble.BROKEN_CONNECTION, Trouble.CUT_OFF);
         for (CallHistory call : calls.values()) {
             checkDeadline(call);
             if (reachable) {

@@ -7,6 +7,7 @@ import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.CUT_OFF;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FENCE;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.FULL_NODE;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.NO_WORKER;
+import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.SILENCE;
 import static dev.hypha.testkit.internal.mix.Circumstances.Trouble.TAINT;
 
 import dev.hypha.testkit.internal.mix.CallEvent.Kind;
@@ -173,7 +174,7 @@ public final class Checker {
             return; // a function counts as abandoned when its connection ends, also because its caller has left
         }
         for (Plan above = call.plan();
-                above != null && !above.has(Feature.DETACHED) && !above.has(Feature.STUBBORN);
+                above != null && !above.has(Feature.DETACHED) && !mayBeAbandoned(above);
                 above = above.parent().orElse(null)) {
             CallHistory owner = calls.get(above.name());
             List<CallEvent> closes = owner == null ? List.of() : owner.all(Kind.SCOPE_CLOSED);
@@ -189,6 +190,11 @@ public final class Checker {
                                 : "ran after an ancestor's scope was closed");
             }
         }
+    }
+
+    /// A parent does not stop either while its own scope waits for a child on a silent node.
+    private boolean mayBeAbandoned(Plan plan) {
+        return plan.has(Feature.STUBBORN) || (plan.has(Feature.NESTED) && around.any(SILENCE));
     }
 
     private void checkReasons(CallHistory call) {

@@ -14,6 +14,8 @@ public record Circumstances(Set<Trouble> troubles, Set<String> killed, List<Stri
     public enum Trouble {
         /// A connection broke, or a node was killed or declared dead.
         BROKEN_CONNECTION,
+        /// A connection has carried nothing for longer than [Mix#GRACE].
+        SILENCE,
         /// A worker joined, left or was suspected.
         CHANGED_WORKERS,
         /// A caller closed. That does not wait for the functions of calls that have timed out.
