@@ -37,7 +37,7 @@ import org.xml.sax.SAXException;
 /// Extracts the text of PDFs in child JVMs, with `@OwnProcess` and with Tika's `ForkParser`. Both run the same code of
 /// PDFBox, in a child for each processor, with the same heap and collector.
 public final class PdfSpeed {
-    private static final int FILES = 100;
+    private static final int FILES = 300;
     private static final int CHILDREN = Runtime.getRuntime().availableProcessors();
 
     @OwnProcess

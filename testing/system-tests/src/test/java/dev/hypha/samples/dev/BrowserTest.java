@@ -143,7 +143,7 @@ class BrowserTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE) // other scenarios count failures
+    @Order(Integer.MAX_VALUE - 2) // other scenarios count failures
     void aChildProcessIsListedAndSoIsTheCauseOfADeath() throws Exception {
         var _ = client.spawn(FragileParserCalls.words(FragileParser.CRASH)).outcome();
         client.spawn(FragileParserCalls.words("to be")).join();
