@@ -83,11 +83,6 @@
       <artifactId>tika-core</artifactId>
       <version>3.3.3</version>
     </dependency>
-    <dependency>
-      <groupId>org.apache.pdfbox</groupId>
-      <artifactId>pdfbox</artifactId>
-      <version>3.0.8</version>
-    </dependency>
   </dependencies>
 
   <build>
