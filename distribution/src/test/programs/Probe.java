@@ -58,7 +58,7 @@ class Probe {
             case "relay" -> everywhere(runtime, ProbeCalls.relay(words[1]));
             case "child" -> everywhere(runtime, ProbeCalls.startChild());
             case "property" -> everywhere(runtime, ProbeCalls.property(words[1]));
-            case "anywhere" -> runtime.spawn(ProbeCalls.greet(words[1])).join();
+            case "anywhere" -> runtime.spawn(ProbeCalls.greet(words[1]).retrying(RetryPolicy.upTo(2))).join();
             case "flood" -> runtime.spawn(ProbeCalls.flood(Integer.parseInt(words[1]))).join();
             case "fail" -> runtime.spawn(ProbeCalls.fail(Integer.parseInt(words[1]))).outcome().getClass();
             case "dial" -> dial(runtime, words[1]);

@@ -103,7 +103,7 @@ final class Run extends Launcher {
 
     /// If the JVM is still there, a shutdown hook of the program may wait for workers that never come back.
     private Duration failLateCalls() {
-        for (ClusterRuntime each : openClients) {
+        for (ClusterRuntime each : List.copyOf(openClients)) {
             openClients.remove(each);
             each.kill();
         }
