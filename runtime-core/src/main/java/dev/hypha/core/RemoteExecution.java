@@ -21,7 +21,7 @@ import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.scheduling.Ticket;
 import dev.hypha.core.internal.support.TimeLimit;
 import dev.hypha.spi.FunctionDescriptor;
-import dev.hypha.spi.ProcessClass;
+import dev.hypha.spi.ProcessFunction;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.IncomingFrame.RetainedBody;
 import java.time.Duration;
@@ -39,6 +39,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     private final long callId;
     private final long sequence;
     private final SpawnOptions options;
+    private final Demands demands;
 
     /// The arguments, or a [RetainedBody] that must still be decoded.
     private @Nullable Object arguments;
@@ -92,6 +93,9 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
         this.callId = callId;
         this.sequence = sequence;
         this.options = options;
+        this.demands = function instanceof ProcessFunction<?, ?> inChild
+                ? options.demands().withChildOf(inChild.owner())
+                : options.demands();
         this.arguments = arguments;
         this.credit = credit;
         if (options.checkpoint() != null) {
@@ -391,8 +395,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
 
     @Override
     public Demands demands() {
-        @Nullable ProcessClass owner = processClass();
-        return owner == null ? options.demands() : options.demands().withChildOf(owner);
+        return demands;
     }
 
     @Override
