@@ -50,7 +50,9 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
 
     private @Nullable Future<?> deadlineTimer;
 
-    private volatile Progress progress = Progress.NONE;
+    /// Null before the first report, as an initial value would cost each call a fence.
+    private volatile @Nullable Progress progress;
+
     private volatile boolean progressUnsent;
     /// The checkpoint from which the call started, and those that it has sent since; null for calls
     /// without checkpoints.
@@ -276,7 +278,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
     void tellNews() {
         if (progressUnsent && !hasEnded()) {
             progressUnsent = false; // before it is read, so that later progress is sent the next time
-            session.connection().send(new ProgressFrame(callId, progress));
+            session.connection().send(new ProgressFrame(callId, progress()));
         }
         @Nullable CheckpointFrame made = checkpoints;
         if (made != null && !hasEnded()) {
@@ -295,7 +297,7 @@ final class RemoteExecution extends Execution implements IdRing.Entry {
 
     @Override
     Progress progress() {
-        return progress;
+        return Objects.requireNonNullElse(progress, Progress.NONE);
     }
 
     @Override

@@ -294,7 +294,9 @@ sealed class SpawnedCall<R> extends Handle<R> implements OutgoingFrame, IdRing.E
 
     @Override
     protected void ended() {
-        observer.ended(failureNow());
+        if (!observer.equals(SpawnObserver.NONE)) {
+            observer.ended(failureNow());
+        }
         if (detached) {
             DetachedFailures.warnIfFailed(this);
         }
