@@ -36,19 +36,19 @@ tests:
           - exp_labels: {severity: warning, hypha_node_name: year}
             exp_annotations:
               summary: "The certificate of node year expires in 13.1 days"
-              description: "Renew it: `hypha cert renew` (docs/security.md)."
+              description: "Renew it: `hypha cert renew` (docs/certificates.md)."
           - exp_labels: {severity: warning, hypha_node_name: week}
             exp_annotations:
               summary: "The certificate of node week expires in 0.1 days"
-              description: "Renew it: `hypha cert renew` (docs/security.md)."
+              description: "Renew it: `hypha cert renew` (docs/certificates.md)."
           - exp_labels: {severity: warning, hypha_node_name: shortened}
             exp_annotations:
               summary: "The certificate of node shortened expires in 1.0 days"
-              description: "Renew it: `hypha cert renew` (docs/security.md)."
+              description: "Renew it: `hypha cert renew` (docs/certificates.md)."
       - eval_time: 165h
         alertname: HyphaCertificateEndsSoon
         exp_alerts:
           - exp_labels: {severity: critical, hypha_node_name: week}
             exp_annotations:
               summary: "The certificate of node week expires in 0.1 days"
-              description: "Peers refuse the node from then on. Renew it: `hypha cert renew` (docs/security.md)."
+              description: "Peers refuse the node from then on. Renew it: `hypha cert renew` (docs/certificates.md)."

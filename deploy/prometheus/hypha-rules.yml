@@ -1,4 +1,4 @@
-# Alerts for clusters of Hypha nodes. docs/observability.md describes each metric; two files test the alerts:
+# Alerts for clusters of Hypha nodes. docs/metrics.md describes each metric; two files test the alerts:
 #   promtool test rules hypha-rules-test.yml hypha-certificates-test.yml
 groups:
   - name: hypha-nodes
@@ -179,7 +179,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The certificate of node {{ $labels.hypha_node_name }} expires in {{ $value | printf "%.1f" }} days'
-          description: "Renew it: `hypha cert renew` (docs/security.md)."
+          description: "Renew it: `hypha cert renew` (docs/certificates.md)."
 
       - alert: HyphaCertificateEndsSoon
         expr: |
@@ -190,7 +190,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The certificate of node {{ $labels.hypha_node_name }} expires in {{ $value | printf "%.1f" }} days'
-          description: "Peers refuse the node from then on. Renew it: `hypha cert renew` (docs/security.md)."
+          description: "Peers refuse the node from then on. Renew it: `hypha cert renew` (docs/certificates.md)."
 
       - alert: HyphaAccessDenied
         # A count is not reported before its first increment, so it begins above 0, and `increase` omits that. The second half

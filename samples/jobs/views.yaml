@@ -1,4 +1,4 @@
-# Counts the views of each page in each minute. docs/streams.md shows how to try it.
+# Counts the views of each page in each minute. docs/stream-jobs.md shows how to try it.
 name: views
 program: {name: views-by-page, disorder: 5s}
 delivery: exactly-once

@@ -564,7 +564,7 @@ Commands:
                the copy until it is deleted. Pause the stream first if the copy
                must contain all that it has read.
 
-docs/graph.md and docs/streams.md say what is in a job file, and samples/jobs
+docs/graph.md and docs/stream-jobs.md describe job files, and samples/jobs
 has examples. A job continues without the command that submitted it.
 END_OF_TEXT
 }

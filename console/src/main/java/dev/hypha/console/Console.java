@@ -9,7 +9,7 @@ import dev.hypha.spi.internal.RequestThreads;
 import java.net.InetAddress;
 import java.net.URI;
 
-/// A running server with the REST API and the web console of one cluster. `docs/console.md` describes both.
+/// A running server with the REST API and the web console of one cluster. `docs/console.md` introduces it.
 ///
 /// It asks the nodes through a runtime, usually a client, whose own rights limit those of all users. It stores nothing:
 /// plots, events and the results of submitted tasks are in its memory. Closing it does not close the runtime.

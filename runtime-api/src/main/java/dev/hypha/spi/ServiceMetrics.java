@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Passes measurements from the services of a node to the listeners that export metrics. Either side may register
-/// first. Metrics are identified by their names in `docs/observability.md`. One that no library declares is not
+/// first. Metrics are identified by their names in `docs/metrics.md`. One that no library declares is not
 /// exported, and the log says so once. Thread safe.
 public final class ServiceMetrics {
     private final Map<String, Supplier<Map<String, Long>>> sources = new ConcurrentHashMap<>();

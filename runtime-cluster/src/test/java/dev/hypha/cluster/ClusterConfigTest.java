@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -308,7 +309,8 @@ class ClusterConfigTest {
                 .filter(line -> line.startsWith("| `" + key.text() + "` |"))
                 .findAny()
                 .orElseThrow(() -> new AssertionError("docs/configuration.md has no row for " + key.text()));
-        assertTrue(row.contains("`" + key.variable() + "`"), row);
+        String byThePagesRule = "HYPHA_" + key.text().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+        assertEquals(byThePagesRule, key.variable());
         if (!key.defaultText().isEmpty()) {
             assertTrue(row.contains("| `" + key.defaultText() + "` |"), row);
         }

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All metrics of nodes; each has a description. `docs/observability.md` has them as a table, which a test compares
+/// All metrics of nodes; each has a description. `docs/metrics.md` has them as a table, which a test compares
 /// with this class.
 public final class HyphaMetrics {
     private static final List<Metric> METRICS = new ArrayList<>();
@@ -169,7 +169,7 @@ public final class HyphaMetrics {
             FUNCTION,
             OUTCOME);
     /// If a function has more than some thousand executions a second on a node, only a sample is timed, one in 2
-    /// to 64, and counts for all: see docs/observability.md. The same holds for the next metric.
+    /// to 64, and counts for all: see docs/metrics.md. The same holds for the next metric.
     static final Metric QUEUE_DURATION = metric(
             "hypha.task.queue.duration",
             HISTOGRAM,

@@ -29,7 +29,7 @@ public interface ConsolePart extends AutoCloseable {
         return Page.Group.WORK;
     }
 
-    /// A kind of job on the screen *Jobs*, which the console has if any part has a kind. `docs/console.md` lists what
+    /// A kind of job on the screen *Jobs*, which the console has if any part has a kind. `docs/extending.md` lists what
     /// its script exports. Called once.
     ///
     /// @return empty if the part has none

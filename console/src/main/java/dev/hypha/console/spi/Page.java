@@ -7,7 +7,7 @@ import java.util.Objects;
 ///
 /// @param name the first segment of its address, such as `jobs` for `#/jobs/ranks-1f`; small letters and hyphens
 /// @param title its label in the navigation
-/// @param script an ES module whose default export is a Preact component; `docs/console.md` lists what it can import
+/// @param script an ES module whose default export is a Preact component; `docs/extending.md` lists what it can import
 public record Page(String name, String title, URL script) {
     /// A group of screens in the navigation.
     public enum Group {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// What a library adds to the configuration, the metrics, the permissions and the log of a node. Listed in
-/// `META-INF/services`; `CONTRIBUTING.md` has an example.
+/// `META-INF/services`; `docs/extending.md` has an example.
 ///
 /// Every node and every command loads all of these at its start. So they return plain data, and use no other class
 /// of their library.

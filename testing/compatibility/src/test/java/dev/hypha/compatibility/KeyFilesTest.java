@@ -48,7 +48,7 @@ class KeyFilesTest {
             if (description.isEmpty()) {
                 String[] row = manual.get(key.text());
                 assertNotNull(row, key.text() + " has no description");
-                description = describe(row[5], row[1]);
+                description = describe(row[3], row[1]);
             }
             keys.put(key.text(), new DeclaredKey(key.text(), key.kind(), key.defaultText(), description));
         }
@@ -101,12 +101,13 @@ class KeyFilesTest {
         return property;
     }
 
-    /// The cells of a section's table without markup, by the first cell.
+    /// The cells of a section's tables of keys without markup, by the key.
     private static Map<String, String[]> rows(String page, String heading) throws IOException {
         return Files.readAllLines(ROOT.resolve("docs").resolve(page)).stream()
                 .dropWhile(line -> !line.equals(heading))
-                .dropWhile(line -> !line.startsWith("| `"))
-                .takeWhile(line -> line.startsWith("| `"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.matches("\\| `[a-z].*"))
                 .map(line -> line.substring(2, line.length() - 2)
                         .replace("| none |", "|  |")
                         .replaceAll("\\[[^]]*]\\(#[^)]*\\)", page)

@@ -34,7 +34,7 @@ class ReleasedResultsTest {
                         Corpus.today(),
                         releases,
                         KnownDifference.parse(Files.readString(Corpus.FOLDER.resolve("differences.yaml"))),
-                        Files.readString(Checkout.file("docs/upgrading.md")),
+                        Files.readString(Checkout.file("docs/releases.md")),
                         Files.readString(Path.of("target/today.log")))
                 .problems();
 
@@ -62,7 +62,7 @@ class ReleasedResultsTest {
         assertEquals("", problems(sum("2"), DESCRIBED, "All sums are\nlarger.", second));
         assertEquals("Sums.all differs", problems(sum("2"), DESCRIBED, "All sums are larger."));
         assertEquals(
-                "docs/upgrading.md lacks 'sums are larger', which describes [Sums.all]",
+                "docs/releases.md lacks 'sums are larger', which describes [Sums.all]",
                 problems(sum("2"), DESCRIBED, "", second));
     }
 

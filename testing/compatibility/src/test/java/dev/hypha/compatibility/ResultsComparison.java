@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /// Compares today's results with those of the releases.
 ///
-/// @param upgrading the text of `docs/upgrading.md`
+/// @param upgrading the text of `docs/releases.md`
 /// @param log what today's run has printed
 record ResultsComparison(
         Results today, List<Release> releases, List<KnownDifference> known, String upgrading, String log) {
@@ -58,7 +58,7 @@ record ResultsComparison(
 
     private void check(KnownDifference entry, List<String> problems) {
         if (entry.upgrading() != null && !upgrading.replaceAll("\\s+", " ").contains(entry.upgrading())) {
-            problems.add("docs/upgrading.md lacks '" + entry.upgrading() + "', which describes " + entry.cases());
+            problems.add("docs/releases.md lacks '" + entry.upgrading() + "', which describes " + entry.cases());
         }
         if (entry.warns() != null && !log.contains(entry.warns())) {
             problems.add("the log lacks '" + entry.warns() + "', which warns of " + entry.cases());

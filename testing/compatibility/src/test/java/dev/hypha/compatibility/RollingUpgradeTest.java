@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A cluster is upgraded node by node, as `docs/operations.md` describes, while clients of both versions call it.
+/// A cluster is upgraded node by node, as `docs/releases.md` describes, while clients of both versions call it.
 @Timeout(300)
 @Tag("process")
 class RollingUpgradeTest {
@@ -63,7 +63,7 @@ class RollingUpgradeTest {
                 Files.createFile(folder.resolve("stop"));
                 assertEquals("", current.awaitGroup(LOSSES));
                 // Between two processes of the first release no code of today runs, and they lose those of the
-                // client's open calls that cross the node's last moment: see docs/operations.md.
+                // client's open calls that cross the node's last moment: see docs/releases.md.
                 String lostOn = former.awaitGroup(LOSSES);
                 assertTrue(lostOn.matches(state.isFirst() ? ON_RELEASED_NODES : ""), "calls were lost on " + lostOn);
             }

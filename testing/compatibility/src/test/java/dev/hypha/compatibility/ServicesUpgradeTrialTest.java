@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The three members of a Raft group run a stream job, and are upgraded one by one over mutual TLS. Each restarts under
-/// its name and with its folder, as `docs/operations.md` describes.
+/// its name and with its folder, as `docs/releases.md` describes.
 ///
 /// It takes minutes, so only `./hypha trial upgrade` runs it. The build checks the same files and messages one by one.
 @EnabledIfSystemProperty(named = Trial.PROPERTY, matches = "true", disabledReason = "only ./hypha trial runs it")

@@ -54,7 +54,7 @@ public final class JobGroup implements CommandGroup {
             description = "Runs and manages graph jobs and streams on a cluster.",
             footer = {
                 "",
-                "docs/graph.md and docs/streams.md say what is in a job file, and samples/jobs",
+                "docs/graph.md and docs/stream-jobs.md describe job files, and samples/jobs",
                 "has examples. A job continues without the command that submitted it."
             })
     private static final class Jobs extends Help {}

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster under load gets another authority by the commands of `docs/security.md`: no call is lost, and who was
+/// A cluster under load gets another authority as `docs/certificates.md` describes: no call is lost, and who was
 /// shut out before stays out at every step.
 @Timeout(600)
 @Tag("long")

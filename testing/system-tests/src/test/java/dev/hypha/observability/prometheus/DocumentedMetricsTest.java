@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DocumentedMetricsTest {
     private static final Path ROOT = Checkout.root();
     private static final Path PROMETHEUS = ROOT.resolve("deploy/prometheus");
+    private static final String NODE = "hypha.node.name";
     private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
     @DistributedFunction
@@ -45,9 +46,11 @@ class DocumentedMetricsTest {
     }
 
     private static String row(Metric metric) {
-        String attributes = metric.attributes().isEmpty()
-                ? ""
-                : metric.attributes().stream().map(AttributeKey::getKey).collect(Collectors.joining("`, `", "`", "`"));
+        String attributes = metric.attributes().stream()
+                .map(AttributeKey::getKey)
+                .filter(key -> !key.equals(NODE))
+                .map(key -> "`" + key + "`")
+                .collect(Collectors.joining(", "));
         return "| `" + metric.name() + "` | `" + PublishedNames.exposed(metric) + "` | "
                 + metric.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " | `" + metric.unit() + "` | "
                 + attributes + " | " + metric.description() + " |";
@@ -61,9 +64,12 @@ class DocumentedMetricsTest {
     /// The tables are what [HyphaMetrics] and [JvmMetrics] say; a failure shows what to paste.
     @Test
     void theDocumentHasEveryMetric() throws IOException {
-        String document = Files.readString(ROOT.resolve("docs/observability.md"));
+        String document = Files.readString(ROOT.resolve("docs/metrics.md"));
         for (String table : List.of(table(HyphaMetrics.all()), table(JvmMetrics.all()))) {
-            assertTrue(document.contains(table), () -> "docs/observability.md lacks this table:\n" + table);
+            assertTrue(document.contains(table), () -> "docs/metrics.md lacks this table:\n" + table);
+        }
+        for (Metric metric : HyphaMetrics.all()) { // the page says this once, above the table
+            assertTrue(metric.attributes().contains(AttributeKey.stringKey(NODE)), metric.name());
         }
     }
 

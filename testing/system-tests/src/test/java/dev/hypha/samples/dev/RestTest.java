@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SampleJvms.class)
 @Tag("process")
 class RestTest {
-    private static final Path PAGE = Checkout.file("docs/console.md");
+    private static final Path PAGE = Checkout.file("docs/rest-api.md");
 
     private static DevProcess dev;
     private static Curl curl;
