@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "",
             "A jar on its class path can bind the objects that functions are methods of, and",
             "set labels, by a dev.hypha.spi.NodeSetup that it lists in META-INF/services;",
-            "docs/configuration.md shows one.",
+            "docs/calls.md shows one.",
             "",
             "Flags override environment variables (HYPHA_LISTEN and so on), which override the file.",
             "SIGTERM and SIGINT drain the node: it refuses new calls and completes those that it has.",

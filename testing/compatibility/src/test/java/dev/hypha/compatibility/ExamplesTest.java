@@ -157,6 +157,8 @@ class ExamplesTest {
         String path = ROOT.relativize(file).toString().replace('\\', '/');
         if (path.equals("docs/spring-boot.md")) {
             return false; // it needs Spring, so the starter's GuideTest compiles it
+        } else if (LessonsTest.PAGES.contains(path)) {
+            return false; // that test runs their examples
         } else if (path.equals("docs/tutorial.md")) {
             return false; // TutorialTest runs it
         } else if (path.equals("docs/durable.md") || path.equals("docs/workflows.md")) {
