@@ -102,7 +102,9 @@ class LessonsTest {
     private static Path compile(String source, Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("Lessons.java"), source);
         Path classes = Files.createDirectory(folder.resolve("classes"));
-        String[] arguments = {"-proc:full", "-cp", ClassPath.text(ClassPath.all()), "-d", classes.toString(), file.toString()};
+        String[] arguments = {
+            "-proc:full", "-cp", ClassPath.text(ClassPath.all()), "-d", classes.toString(), file.toString()
+        };
         StringWriter errors = new StringWriter();
         PrintWriter out = new PrintWriter(errors);
         assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments), errors::toString);
