@@ -168,3 +168,60 @@
   releases: [cf31f80, bdb0278]
   corrected: Its decimals show what the comma means.
   today: '[1, 2, 950, 2026-03-14T12:00:00Z, a]\n[2, 3, 1200.5, 2026-03-14T12:01:00Z, b]'
+- cases: [Edges.tables/bar-in-text.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: '[1>2 3.0, 2>3 4.0]'
+- cases: [Edges.tables/comma-in-each-row.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: '[1>2 3.5, 2>3 4.5]'
+- cases: [Edges.tables/proven-comma.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The numbers above show what it means.
+  today: '[1>2 0.5, 2>3 1.125]'
+- cases: [Edges.tables/proven-thousands.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The numbers above show what it means.
+  today: '[1>2 1200.5, 2>3 2400.0]'
+- cases: [Queries.folders/plus-by-file]
+  releases: [bdb0278, c18b575]
+  upgrading: SQL judged the numbers of each file by themselves
+  warns: the option plus=text keeps it as written
+  today: 'source,target,value,time,note,types\n1,2,5,2026-03-14T12:00:00Z,a,BIGINT BIGINT BIGINT TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,-2,2026-03-14T12:01:00Z,a,BIGINT BIGINT BIGINT TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.folders/sign-by-file]
+  releases: [bdb0278, c18b575]
+  upgrading: SQL judged the numbers of each file by themselves
+  warns: which is read as 2400
+  today: 'source,target,value,time,note,types\n1,2,1200.5,2026-03-14T12:00:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,2400.0,2026-03-14T12:01:00Z,a,BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/bar-in-text.csv]
+  releases: [bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: 'source,target,value,time,note,types\n1,2,3,2026-03-14T12:00:00Z,a|b,BIGINT BIGINT BIGINT TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,4,2026-03-14T12:01:00Z,c,BIGINT BIGINT BIGINT TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Queries.tables/comma-in-each-row.csv]
+  releases: [bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: 'source,target,value,time,note,types\n1,2,3.5,2026-03-14T12:00:00Z,"Meier, Anna",BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR\n2,3,4.5,2026-03-14T12:01:00Z,"Kurz, Ben",BIGINT BIGINT DOUBLE TIMESTAMP WITH TIME ZONE VARCHAR'
+- cases: [Replay.tables/bar-in-text.csv]
+  releases: [bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: 'time,value\n2026-03-14T12:00:00Z,3\n2026-03-14T12:01:00Z,4'
+- cases: [Replay.tables/comma-in-each-row.csv]
+  releases: [bdb0278, c18b575]
+  corrected: The header shows the separator.
+  today: 'time,value\n2026-03-14T12:00:00Z,3.5\n2026-03-14T12:01:00Z,4.5'
+- cases: [Streams.folders/sign-by-file]
+  releases: [cf31f80, bdb0278]
+  corrected: Its decimals show what the point of 1.200,50 means.
+- cases: [Streams.tables/proven-comma.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The numbers above show what it means.
+  today: '[1, 2, 0.5, 2026-03-14T12:00:00Z, a]\n[2, 3, 1.125, 2026-03-14T12:01:00Z, b]'
+- cases: [Streams.tables/proven-point.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The numbers above show what it means.
+  today: '[1, 2, 0.5, 2026-03-14T12:00:00Z, a]\n[2, 3, 1.125, 2026-03-14T12:01:00Z, b]'
+- cases: [Streams.tables/proven-thousands.csv]
+  releases: [cf31f80, bdb0278, c18b575]
+  corrected: The numbers above show what it means.
+  today: '[1, 2, 1200.50, 2026-03-14T12:00:00Z, a]\n[2, 3, 2400, 2026-03-14T12:01:00Z, b]'

@@ -69,6 +69,7 @@ class OneTableTest {
   HEAD↵ROW950↵ROW1,200 § ; § § 951.2? 951.2 951.2? 951.2? § 951.2 951.2 951.2 -
   HEAD↵ROW950↵ROW"1,200" § , § § - § the same
   HEAD↵ROW950↵ROW"1,200" § , § point § 2150.0 § - - 2150.0 2150.0
+  HEAD↵ROW0.5↵ROW1.125 § ; § § 1.625 § refused by streams
   HEAD↵ROW950↵ROW+100 § , § § 1050.0 1050.0 - 1050.0 § the same
   HEAD↵ROW950↵HEAD↵ROW100 § , § § 1050.0 § - 1050.0 - 1050.0
   Calls↵↵HEAD↵ROW 950 ↵ROW"100" § ; § § 1050.0 § the same

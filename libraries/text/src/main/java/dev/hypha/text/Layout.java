@@ -46,6 +46,14 @@ record Layout(int titles, List<String> header) {
             boolean isAligned = !tabs.fits() || tabs.hasEmptyColumn();
             return Optional.of(isAligned && blanks.fits() ? Separator.BLANKS : Separator.TAB);
         }
+        // Names seldom contain a separator, whatever the cells below them do.
+        if (semicolons.beginsAbove(commas) && semicolons.beginsAbove(bars)) {
+            return Optional.of(Separator.SEMICOLON);
+        } else if (bars.beginsAbove(commas) && bars.beginsAbove(semicolons)) {
+            return Optional.of(Separator.BAR);
+        } else if (commas.beginsAbove(semicolons) && commas.beginsAbove(bars) && !commas.isBetweenDigits()) {
+            return Optional.of(Separator.COMMA);
+        }
         for (Separator each : List.of(Separator.BAR, Separator.SEMICOLON)) {
             SeparatorTrial tally = each.equals(Separator.BAR) ? bars : semicolons;
             if (tally.divides()) {

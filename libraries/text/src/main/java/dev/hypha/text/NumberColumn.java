@@ -9,7 +9,7 @@ import java.util.Optional;
 /// field's name.
 public final class NumberColumn {
     private final Decimals decimals;
-    private boolean hasPlain;
+    private boolean hasDoubted;
 
     NumberColumn(Decimals decimals) {
         this.decimals = decimals;
@@ -19,7 +19,9 @@ public final class NumberColumn {
     public String withPoint(String field) {
         String number = withHyphen(field);
         if (number.indexOf('.') < 0 && number.indexOf(',') < 0) {
-            hasPlain |= !number.isEmpty() && Character.isDigit(number.charAt(number.length() - 1));
+            if (!number.isEmpty() && Character.isDigit(number.charAt(number.length() - 1))) {
+                decimals.addDigitsOnly();
+            }
             return number;
         }
         return decimals.withPoint(number);
@@ -29,12 +31,25 @@ public final class NumberColumn {
     public String wholeWithPoint(String field) {
         return field.indexOf('.') < 0 && field.indexOf(',') < 0
                 ? withPoint(field)
-                : decimals.wholeWithPoint(withHyphen(field), hasPlain);
+                : decimals.wholeWithPoint(withHyphen(field));
     }
 
     /// How else a field that [#wholeWithPoint] has accepted could be read; it continues after the name of its line.
     public Optional<String> doubtOfWhole(String field) {
-        return hasPlain && field.endsWith(",000") ? decimals.doubtOfWhole(withHyphen(field)) : Optional.empty();
+        return takesDigits() && field.endsWith(",000") ? decimals.doubtOfWhole(withHyphen(field)) : Optional.empty();
+    }
+
+    /// How else the numbers so far could be read; it continues after the name of the column. Only the first doubt is
+    /// returned, and only once.
+    public Optional<String> takeDoubt() {
+        Optional<String> doubt = hasDoubted ? Optional.empty() : decimals.doubt();
+        hasDoubted |= doubt.isPresent();
+        return doubt;
+    }
+
+    /// Whether a field such as `1.200` has two meanings, and the numbers so far do not choose one.
+    public boolean leavesOpen(String field) {
+        return decimals.leavesOpen(withHyphen(field));
     }
 
     /// Whether a field is a number that [#withPoint] and [#wholeWithPoint] return as it is, without learning from it.
@@ -45,7 +60,7 @@ public final class NumberColumn {
         int first = from < to && bytes[from] == '-' ? from + 1 : from;
         int point = digitsEnd(bytes, first, to);
         if (point == to || point == first) {
-            return point > first && hasPlain;
+            return point > first && takesDigits();
         }
         return mayHaveDecimals
                 && bytes[point] == '.'
@@ -56,7 +71,7 @@ public final class NumberColumn {
 
     /// Whether [#isPlain] is true for all numbers without decimals.
     public boolean takesDigits() {
-        return hasPlain;
+        return decimals.hasDigitsOnly();
     }
 
     private static int digitsEnd(byte[] bytes, int from, int to) {

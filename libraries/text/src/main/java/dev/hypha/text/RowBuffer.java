@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Reads a text row by row, and finds the fields of the current row in the buffer. It creates no object for a row.
 ///
@@ -13,6 +14,10 @@ final class RowBuffer {
     /// The largest size of the buffer for a row. Without this limit, a file without line ends, or with a quote that
     /// is never closed, would be read completely into memory.
     private static final int ROW_MAX = 1 << 28;
+
+    /// A quote that is still open after so many bytes counts as never closed, because the heap could not hold its text.
+    private static final long QUOTED_MAX =
+            Math.min(ROW_MAX, Runtime.getRuntime().maxMemory() / 8);
 
     /// So many digits always fit into a long.
     static final int DIGITS_MAX = 18;
@@ -36,7 +41,7 @@ final class RowBuffer {
     private final byte[] kinds = new byte[256];
     private byte[] bytes = new byte[(1 << 16) + 1];
     private Quotes quotes = Quotes.DOUBLED;
-    private boolean hasHeader;
+    private int headerWidth;
     private int limit;
     private boolean ended;
     private int begin;
@@ -116,6 +121,9 @@ final class RowBuffer {
     boolean next() throws IOException {
         while (at < limit || fill()) {
             int after = isComment(at) ? skipLine(at) : split(at);
+            if (linesWithin > 0 && (after == MORE ? isOverlong() : strayQuote)) {
+                after = splitFirstLine();
+            }
             if (after == MORE) {
                 fill();
                 continue;
@@ -129,6 +137,20 @@ final class RowBuffer {
             }
         }
         return false;
+    }
+
+    private boolean isOverlong() {
+        return linesWithin > 0 && limit - at >= QUOTED_MAX;
+    }
+
+    /// Ends a row with a stray quote at its first line end, so that it takes no other row with it.
+    private int splitFirstLine() {
+        Quotes usual = quotes;
+        quotes = Quotes.NONE;
+        int after = split(at);
+        quotes = usual;
+        strayQuote = true;
+        return after;
     }
 
     /// Reads the next rows that are in the buffer, as long as each is two numbers of mere digits with one separator.
@@ -225,7 +247,7 @@ final class RowBuffer {
         for (int rows = 0; rows < rowsMax && p < limit; ) {
             int after = isComment(p) ? skipLine(p) : split(p);
             if (after == MORE) {
-                if (rows > 0 || !fill()) {
+                if (rows > 0 || isOverlong() || !fill()) {
                     return;
                 }
                 p = at;
@@ -247,10 +269,19 @@ final class RowBuffer {
         while (bytes[p] == ' ' || bytes[p] == '\t') {
             p++;
         }
-        if (bytes[p] == '#' && hasHeader && numberedComment == 0 && bytes[p + 1] >= '0' && bytes[p + 1] <= '9') {
+        boolean isComment = bytes[p] == '%' || (bytes[p] == '#' && !beginsWithErrorCell(p));
+        if (isComment && headerWidth > 0 && numberedComment == 0 && mayBeRow(p)) {
             numberedComment = nextLine;
         }
-        return bytes[p] == '%' || (bytes[p] == '#' && !beginsWithErrorCell(p));
+        return isComment;
+    }
+
+    private boolean mayBeRow(int comment) {
+        byte next = bytes[comment + 1];
+        return (bytes[comment] == '#' && next >= '0' && next <= '9')
+                || (split(comment) != MORE
+                        && size == headerWidth
+                        && IntStream.range(1, size).anyMatch(field -> Numbers.hasOnlyNumberCharacters(this, field)));
     }
 
     private boolean beginsWithErrorCell(int from) {
@@ -454,11 +485,11 @@ final class RowBuffer {
     }
 
     /// Says that the rows from here on are below a header.
-    void passHeader() {
-        hasHeader = true;
+    void passHeader(int width) {
+        headerWidth = width;
     }
 
-    /// The first line below a header that began like `#17`; or 0.
+    /// The first comment below a header that may be a row; or 0.
     long numberedComment() {
         return numberedComment;
     }

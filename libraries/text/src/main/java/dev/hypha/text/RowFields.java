@@ -18,7 +18,15 @@ public final class RowFields {
     /// @param separator the separator between fields
     /// @param decimal the decimal sign, if the user has set it
     public RowFields(Separator separator, Optional<Character> decimal) {
+        this(separator, decimal, true);
+    }
+
+    /// Creates a divider for which a quote may be a character like any other.
+    ///
+    /// @param hasQuotes whether quotes enclose fields
+    public RowFields(Separator separator, Optional<Character> decimal, boolean hasQuotes) {
         this.row = new RowBuffer(separator);
+        row.quoteBy(hasQuotes ? Quotes.DOUBLED : Quotes.NONE);
         this.separator = separator;
         this.decimal = decimal;
     }

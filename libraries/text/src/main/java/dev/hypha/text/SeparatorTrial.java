@@ -10,6 +10,9 @@ final class SeparatorTrial {
     private int rows;
     private int width;
     private int divided;
+    private int rowsAbove;
+    private int firstWidth;
+    private int likeFirst;
     private boolean isRegular = true;
     private boolean isBetweenDigits = true;
     private boolean isBesideBlanks = true;
@@ -33,6 +36,9 @@ final class SeparatorTrial {
                 && (width <= 1 || row.size() == width); // rows above may be titles, which have one field
         width = Math.max(width, row.size());
         divided += row.size() > 1 ? 1 : 0;
+        rowsAbove += divided == 0 ? 1 : 0;
+        firstWidth = firstWidth > 1 ? firstWidth : row.size();
+        likeFirst += row.size() > 1 && row.size() == firstWidth ? 1 : 0;
         boolean ofNumbers = true;
         for (int field = 0; field < row.size(); field++) {
             boolean isEmpty = row.begin(field) == row.end(field);
@@ -67,6 +73,14 @@ final class SeparatorTrial {
     /// Whether it occurs in the first row, which may be the header.
     boolean dividesFirstRow() {
         return dividesFirstRow;
+    }
+
+    /// Whether it divides a row above the first with another separator, as a header, and most rows below alike.
+    boolean beginsAbove(SeparatorTrial other) {
+        return rowsAbove < other.rowsAbove
+                && likeFirst > 1
+                && 2 * likeFirst > rows - rowsAbove
+                && (!other.fits() || divided == rows - rowsAbove);
     }
 
     /// Whether it divides all rows into the same number of fields.

@@ -42,6 +42,7 @@ public record TextOptions(
             "rename",
             "time-pattern",
             "unfinished",
+            Ambiguities.DECIMAL_BY,
             Ambiguities.PLUS,
             Ambiguities.REPEATED_HEADER);
 

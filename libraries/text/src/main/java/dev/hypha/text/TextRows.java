@@ -2,6 +2,7 @@ package dev.hypha.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.text.internal.JoinedRows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -68,7 +69,7 @@ public final class TextRows implements AutoCloseable {
             row.next();
         }
         if (!header.isEmpty()) {
-            row.passHeader();
+            row.passHeader(header.size());
         }
     }
 
@@ -144,7 +145,7 @@ public final class TextRows implements AutoCloseable {
         return header;
     }
 
-    /// Goes to the next row.
+    /// Goes to the next row. After a stray quote, the next call goes on in the line below it.
     ///
     /// @return false at the end of the file
     /// @throws IOException if the file cannot be read
@@ -202,11 +203,27 @@ public final class TextRows implements AutoCloseable {
         return row.isCutOff();
     }
 
-    /// The first comment so far that may be a row: one below a header that begins like `#17`.
+    /// The first comment so far that may be a row: one below a header that begins like `#17`, or like `#ff0000` and
+    /// has all columns.
     ///
     /// @return its line, or 0
     public long numberedComment() {
         return row.numberedComment();
+    }
+
+    /// Whether a field in quotes holds what looks like whole rows, so that the quotes may be mere characters.
+    ///
+    /// @return false for a row of one line
+    public boolean joinsRows() {
+        return row.linesPassed() > line
+                && JoinedRows.areIn(row.bytes(), row.begin(0), row.end(size() - 1), separator.sign(), size());
+    }
+
+    /// How else the fields that [#number] has read so far could be meant.
+    ///
+    /// @return a text that continues after the name of their column
+    public Optional<String> doubtOfNumbers() {
+        return decimals.doubt();
     }
 
     /// Reads many rows at once that have two whole numbers of mere digits and nothing else, as most files of edges do.
@@ -348,7 +365,7 @@ public final class TextRows implements AutoCloseable {
                 return plain;
             }
         }
-        return parse(field, text -> decimals.of(text, line()));
+        return parse(field, text -> decimals.of(text));
     }
 
     private <T> T parse(int field, Function<String, T> parser) {

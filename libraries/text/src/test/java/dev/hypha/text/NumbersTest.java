@@ -112,7 +112,7 @@ class NumbersTest {
             strings = {
                 "1\t2\t1,234\n",
                 "1;2;12.34,5\n",
-                "1;2;0,5\n1;2;1.234\n",
+                "1;2;0,5\n1;2;0.5\n1;2;1.234\n",
                 "1;2;1.234\n1;2;0,5\n",
                 "1;2;x\n",
                 "1;2;\n",
@@ -139,5 +139,31 @@ class NumbersTest {
         assertEquals("800", column.wholeWithPoint("800"));
         assertEquals("45.000", column.wholeWithPoint("45,000"));
         assertTrue(column.doubtOfWhole("45,000").orElseThrow().endsWith("for 45 or 45000"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            semicolon | 0.5 12.25 1.125 | 1.125 | false
+            tab       | 0,5 1,125       | 1.125 | false
+            tab       | 0.5 1,125       | 1125  | false
+            tab       | 1.200,50 2.400  | 2400  | true
+            semicolon | 1.200.000 2.400 | 2400  | true
+            semicolon | 0.5 1,125       | 1.125 | true
+            tab       | 950 1.200       | 1.2   | true
+            tab       | 1.200 950       | 950   | true
+            tab       | 0.5 950 1.200   | 1.2   | false
+            """)
+    void theNumbersAboveDecide(String separator, String numbers, double last, boolean hasDoubt) throws IOException {
+        NumberColumn column = new RowFields(Separator.of(separator), Optional.empty()).numberColumn();
+        try (TextRows rows = rows(numbers.replace(' ', '\n'), TextFormat.OPEN.with("separator", separator))) {
+            double read = 0;
+            while (rows.next()) {
+                read = rows.number(0);
+                assertEquals(read, Double.parseDouble(column.withPoint(rows.text(0))));
+            }
+            assertEquals(last, read);
+            assertEquals(hasDoubt, rows.doubtOfNumbers().isPresent());
+            assertEquals(rows.doubtOfNumbers(), column.takeDoubt());
+        }
     }
 }

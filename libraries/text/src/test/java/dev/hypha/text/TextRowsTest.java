@@ -199,6 +199,15 @@ class TextRowsTest {
         assertEquals(List.of(List.of("1", "2"), List.of(cell, "3")), read(TextFormat.NUMBERS, text));
     }
 
+    @Test
+    void aCommentWithTheColumnsOfARowIsNamed() throws IOException {
+        String text = "colour,from,to\n# one, two, three\nred,1,2\n#ff0000,2,3\n";
+        try (TextRows rows = TextRows.open(file(text.getBytes(StandardCharsets.UTF_8)), TextFormat.NUMBERS)) {
+            assertEquals(1, all(rows).size());
+            assertEquals(4, rows.numberedComment());
+        }
+    }
+
     private List<Long> ids(String text, TextFormat format) throws IOException {
         List<Long> ids = new ArrayList<>();
         try (TextRows rows = TextRows.open(file(text.getBytes(StandardCharsets.UTF_8)), format)) {

@@ -367,6 +367,22 @@ class LocalFilesTest {
  a,kg↵"3,17",1.250↵ § § decimal=point § kg § 1.25 § compares as text
  a,b↵1,9/30/2026 9:05↵ § § § a § 1 § column b compares as text
  {"a":9}↵{"a":"25"}↵ § § § count(a) § 2 § column a compares as text
+ {"a":{"m":"GET"}}↵ § § § a.m::varchar § "GET" § (a->>'name')
+ {"a":{"m":"GET"}}↵ § § § a->>'m' § GET §
+ {"a":[10,20]}↵ § § § len(a) § 7 § json_array_length
+ a;b↵10.2026;950↵11.2026;12.000↵ § § § sum(b) § 962.0 § for 12000 or 12
+ a,b↵1352171357891584011,1↵NaN,2↵ § § § count(a) § 2 § loses digits as a double
+ a,b↵1352171357891584011,1↵17.0,2↵ § a bigint § § max(a) § 1352171357891584011 §
+ a,b↵1e+05,1↵1.5e+07,2↵ § a bigint § § sum(a) § 15100000 §
+ a,b↵05,1↵99,2↵100,3↵ § § § max(a) § 99 § line 2 has '05'
+ a,b↵-,1↵-,1↵-,1↵9,2↵ § § § max(a) § 9 § column a compares as text
+ a,b↵25-989-741-2988,12 Main St↵ § § § count(a) § 1 §
+ Ann,↵Bob,5↵ § a varchar, b bigint § § count(a) § 2 §
+ who,n↵Bob,5↵ § a varchar, b bigint § § sum(n) § 5 § header=no
+ a;b;c↵1;Meier, Anna;3,5↵2;Kurz, Ben;4,5↵ § § § sum(c) § 8.0 §
+ a;b↵"Best of;5↵plain;6↵12";8↵ § § § count(a) § 1 § quotes=none
+ a;b↵"Best of;5↵plain;6↵12";8↵ § § quotes=doubled § count(a) § 1 §
+ a,b↵1,"cut↵2,x↵4,"y"↵8,"cut↵16,z↵ § § broken=skip § sum(a) § 22 § 2 lines of
  {"a":{"ms":9}}↵ § § § count(a.ms) § 1 § parts of a are JSON
  {"a":{"ms":9}}↵{"a":{"ms":100}}↵ § § § max(a.ms::int) § 100 §
  a,b↵2026-07-01 12:00:00,1↵ § § § hour(a at time zone 'Europe/Berlin') § 14 § taken as UTC
@@ -380,6 +396,49 @@ class LocalFilesTest {
                 .query("select " + items + " from t");
         assertEquals(expected, rows(result));
         assertHas(result.report().notes(), Objects.toString(note, "[]"));
+    }
+
+    @Test
+    void filesWithOneSeparatorShareTheirDecimalSignUnlessTheyContradictEachOther() throws Exception {
+        Files.writeString(folder.resolve("a"), "shop\tn\nA\t1.200,50\n");
+        Files.writeString(folder.resolve("b"), "shop\tn\nB\t2.400\n");
+        Files.writeString(folder.resolve("c"), "shop,n\nC,1.125\n");
+        FileTable table = FileTable.of("t", folder);
+        String query = "select list(n order by shop) from t";
+        assertHas(EachPath.answer(on(table), query), "[1200.5, 2400.0, 1.125]", "b has '2.400', which is read as 2400");
+        assertEquals("[1200.5,2.4,1.125]", rows(on(table.withOptions("decimal-by=file")), query));
+        assertFails(
+                Kind.FILE,
+                on(table.withColumns("n decimal(4,1)")),
+                query + " where shop = 'B'",
+                "line 2 of",
+                "'2.400'");
+        Files.writeString(folder.resolve("d"), "shop\tn\nD\t0.5\n");
+        assertHas(EachPath.answer(on(table), query), "[1200.5, 2.4, 1.125, 0.5]", "decimal-by=file");
+    }
+
+    @Test
+    void anErrorHasTheNotesOfItsColumnsAboveItsPlace() throws Exception {
+        String error = EachPath.answer(on(csv("a,b\n5,6\nNA,x\n")), "select sum(a) from t");
+        assertHas(error, "sum(VARCHAR)", "line 3 has 'NA'", "if that is meant\nline 1: select");
+        assertFalse(error.contains("column b"), error);
+    }
+
+    @Test
+    void declaredColumnsShowThatTabsHaveAnEmptyColumn() throws Exception {
+        FileTable part = table("-part", "1\t\tAnn Lee\n2\t\tBob Ray\n".getBytes(UTF_8));
+        assertEquals(
+                "Ann Lee",
+                rows(on(part.withColumns("id bigint, title varchar, name varchar")), "select min(name) from t"));
+        assertHas(EachPath.answer(on(part), "from t"), "separator=tab");
+    }
+
+    @Test
+    void anExponentGivesNoWholeNumberThatIsRounded() throws IOException {
+        for (String each : List.of("1.5e0", "1.23457E+11")) {
+            assertFails(
+                    Kind.FILE, on(csv("a,b\n" + each + ",1\n").withColumns("a bigint")), "from t", each, "no BIGINT");
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The report of a query that is running. Not thread safe.
@@ -17,8 +18,11 @@ public final class ReportDraft {
     /// The node of steps in the process in which the query began.
     public static final String HERE = "here";
 
+    private static final int ERROR_NOTES_MAX = 5;
+
     private final Map<List<String>, SqlReport.Missing> missing = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<String, String> columnsByNote = new LinkedHashMap<>();
     private final List<SqlReport.Step> steps = new ArrayList<>();
 
     public void missing(String table, String source, String reason) {
@@ -31,6 +35,32 @@ public final class ReportDraft {
 
     public void note(String text) {
         notes.add(text);
+    }
+
+    /// Adds a note, which also explains the errors of a query that names a column.
+    public void noteOn(String column, String text) {
+        note(text);
+        explainErrorsOf(column, text);
+    }
+
+    public void explainErrorsOf(String column, String text) {
+        columnsByNote.put(text, column);
+    }
+
+    /// Adds the notes on some columns to an error, which has no report. They stand above its place in the query.
+    public SqlException explained(SqlException error, Predicate<String> isNamed) {
+        String added = columnsByNote.entrySet().stream()
+                .filter(each -> isNamed.test(each.getValue()))
+                .limit(ERROR_NOTES_MAX)
+                .map(each -> "\nnote: " + each.getKey())
+                .collect(Collectors.joining());
+        if (added.isEmpty()) {
+            return error;
+        }
+        String reason = error.reason();
+        int place = reason.endsWith("^") ? reason.lastIndexOf("\nline ") : -1;
+        int end = place < 0 ? reason.length() : place;
+        return error.kind().because(reason.substring(0, end).stripTrailing() + added + reason.substring(end));
     }
 
     /// Records work that has just ended.

@@ -7,7 +7,9 @@ import java.util.Optional;
 ///
 /// @param plusIsSign whether `+1` is a number
 /// @param headerIsRow whether a line that equals the header is a row
-public record Ambiguities(Optional<Boolean> plusIsSign, Optional<Boolean> headerIsRow) {
+/// @param signIsByFile whether each file has a decimal sign of its own
+public record Ambiguities(Optional<Boolean> plusIsSign, Optional<Boolean> headerIsRow, boolean signIsByFile) {
+    public static final String DECIMAL_BY = "decimal-by";
     public static final String PLUS = "plus";
     public static final String REPEATED_HEADER = "repeated-header";
 
@@ -15,7 +17,10 @@ public record Ambiguities(Optional<Boolean> plusIsSign, Optional<Boolean> header
     ///
     /// @throws IllegalArgumentException with the option that is wrong
     public static Ambiguities of(Map<String, String> given) {
-        return new Ambiguities(read(given, PLUS, "number", "text"), read(given, REPEATED_HEADER, "read", "skip"));
+        return new Ambiguities(
+                read(given, PLUS, "number", "text"),
+                read(given, REPEATED_HEADER, "read", "skip"),
+                read(given, DECIMAL_BY, "file", "table").orElse(false));
     }
 
     public boolean keepsRepeatedHeaders() {

@@ -1,15 +1,17 @@
 package dev.hypha.text.internal;
 
+import java.util.List;
 import java.util.Optional;
 
-/// Finds the decimal sign of a column from all its numbers. Not thread safe.
+/// Finds the decimal sign of a column from its numbers, in whatever order they come. These are the rules of all
+/// readers. Not thread safe.
 public final class DecimalSign {
-    private boolean hasPointOnly;
-    private boolean hasCommaOnly;
-    private boolean hasDigitsOnly;
-
-    /// A number that both signs allow; one with a comma, if there is any.
-    private String unclear = "";
+    // The first number of each form, or empty.
+    private String pointOnly = "";
+    private String commaOnly = "";
+    private String digitsOnly = "";
+    private String ambiguousPoint = "";
+    private String ambiguousComma = "";
 
     /// How a column is read.
     ///
@@ -19,80 +21,105 @@ public final class DecimalSign {
 
     /// Takes a number of the column.
     public void add(String number) {
-        if (number.indexOf('.') < 0 && number.indexOf(',') < 0) {
-            hasDigitsOnly = true;
+        boolean hasComma = number.indexOf(',') >= 0;
+        if (!hasComma && number.indexOf('.') < 0) {
+            digitsOnly = first(digitsOnly, number);
             return;
         }
         boolean point = WrittenNumber.fits(number, '.');
-        boolean comma = (!point || !hasPointOnly) && WrittenNumber.fits(number, ',');
-        hasPointOnly |= point && !comma;
-        hasCommaOnly |= comma && !point;
-        if (point && comma) {
-            addUnclear(number);
+        if (point && !hasComma && !pointOnly.isEmpty()) {
+            return;
+        }
+        boolean comma = WrittenNumber.fits(number, ',');
+        if (point && comma && hasComma) {
+            ambiguousComma = first(ambiguousComma, number);
+        } else if (point && comma) {
+            ambiguousPoint = first(ambiguousPoint, number);
+        } else if (point) {
+            pointOnly = first(pointOnly, number);
+            ambiguousPoint = "";
+        } else if (comma) {
+            commaOnly = first(commaOnly, number);
         }
     }
 
-    /// Takes the numbers of later rows.
-    public void addAll(DecimalSign later) {
-        if (!hasPointOnly) { // as in add
-            addUnclear(later.unclear);
-        }
-        hasPointOnly |= later.hasPointOnly;
-        hasCommaOnly |= later.hasCommaOnly;
-        hasDigitsOnly |= later.hasDigitsOnly;
+    private static String first(String known, String later) {
+        return known.isEmpty() ? later : known;
     }
 
-    private void addUnclear(String number) {
-        if (unclear.isEmpty() || (number.contains(",") && !unclear.contains(","))) {
-            unclear = number;
-        }
+    /// A few numbers that lead to the same decisions as all so far. Each form has its place, which is empty if no
+    /// number had it.
+    public List<String> examples() {
+        return List.of(pointOnly, commaOnly, digitsOnly, ambiguousPoint, ambiguousComma);
     }
 
     /// The sign that the column's own numbers prove.
     public Optional<Character> proven() {
-        return hasPointOnly == hasCommaOnly ? Optional.empty() : Optional.of(hasPointOnly ? '.' : ',');
+        return allows('.') == allows(',') ? Optional.empty() : Optional.of(allows('.') ? '.' : ',');
     }
 
     /// Whether all numbers can have this sign.
     public boolean allows(char sign) {
-        return !(sign == ',' ? hasPointOnly : hasCommaOnly);
+        return (sign == ',' ? pointOnly : commaOnly).isEmpty();
     }
 
     /// The option decides, then the column's own numbers, then its type, then other columns, and then the
     /// separator.
     ///
     /// @param isWhole whether the column is declared to have whole numbers
-    /// @param ofOthers the sign that another column of the file proves
+    /// @param ofOthers the sign that another column proves
     public Reading decide(Optional<Character> chosen, boolean isWhole, Optional<Character> ofOthers, char separator) {
-        Optional<Character> sure = chosen.or(this::proven);
-        if (sure.isPresent() || unclear.isEmpty()) {
-            return new Reading(Optional.of(sure.orElse('.')), Optional.empty());
+        String ambiguous = first(ambiguousComma, ambiguousPoint);
+        if (chosen.isPresent() || ambiguous.isEmpty() || (!allows('.') && !allows(','))) {
+            return sure(chosen.or(this::proven).orElse('.'));
         }
-        char written = unclear.contains(",") ? ',' : '.';
-        if (isWhole && hasDigitsOnly) {
-            return doubting(written == ',' ? '.' : ',');
+        if (proven().isPresent()) {
+            return unlessOverruling(proven().orElseThrow(), separator);
         }
-        if (ofOthers.isPresent()) {
-            return ofOthers.get() == written ? new Reading(ofOthers, Optional.empty()) : doubting(ofOthers.get());
+        char written = ambiguousComma.isEmpty() ? '.' : ',';
+        if (isWhole && !digitsOnly.isEmpty()) {
+            return doubting(ambiguous, written == ',' ? '.' : ',');
         }
-        if (written == ',' && separator != ';') {
+        if (ofOthers.isPresent() && ofOthers.get() != written) {
+            return doubting(ambiguous, ofOthers.get());
+        }
+        if (ofOthers.isEmpty() && !isDecimalAlone(written, separator)) {
             return new Reading(
                     Optional.empty(),
-                    Optional.of("has '" + unclear + "', which may be a fraction or have a separator of thousands; "
-                            + WrittenNumber.choice(unclear)));
+                    Optional.of("has '" + ambiguous + "', which may be a fraction or have a separator of thousands; "
+                            + WrittenNumber.choice(ambiguous)));
         }
-        // Spreadsheets write semicolons where the comma is the decimal sign.
-        boolean isDoubtful =
-                (written == '.' && separator == ';') || (hasDigitsOnly && separator != ',' && separator != ' ');
-        return isDoubtful ? doubting(written) : new Reading(Optional.of(written), Optional.empty());
+        // Another column removes no doubt: its 10.2026 may be a month.
+        boolean isDoubtful = (written == '.' && separator == ';')
+                || (!digitsOnly.isEmpty() && (written == ',' || (separator != ',' && separator != ' ')));
+        return isDoubtful ? doubting(ambiguous, written) : unlessOverruling(written, separator);
     }
 
-    private Reading doubting(char sign) {
+    /// Whether the sign in `1.200` or `1,200` begins decimals if nothing else is known. Spreadsheets write semicolons
+    /// where the comma is the decimal sign.
+    public static boolean isDecimalAlone(char written, char separator) {
+        return written == '.' || separator == ';';
+    }
+
+    /// Names a number that would have another value without the others. These may come from another writer.
+    private Reading unlessOverruling(char sign, char separator) {
+        String grouped = sign == ',' ? ambiguousPoint : ambiguousComma;
+        return !grouped.isEmpty() && isDecimalAlone(sign == ',' ? '.' : ',', separator)
+                ? doubting(grouped, sign)
+                : sure(sign);
+    }
+
+    private static Reading sure(char sign) {
+        return new Reading(Optional.of(sign), Optional.empty());
+    }
+
+    /// Reads an ambiguous number with a sign, and says so.
+    public static Reading doubting(String number, char sign) {
         return new Reading(
                 Optional.of(sign),
-                Optional.of("has '" + unclear + "', which is read as "
+                Optional.of("has '" + number + "', which is read as "
                         + WrittenNumber.shortest(
-                                WrittenNumber.read(unclear, sign).orElseThrow()) + "; "
-                        + WrittenNumber.choice(unclear)));
+                                WrittenNumber.read(number, sign).orElseThrow()) + "; "
+                        + WrittenNumber.choice(number)));
     }
 }

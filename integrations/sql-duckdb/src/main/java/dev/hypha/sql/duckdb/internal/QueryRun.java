@@ -3,6 +3,7 @@ package dev.hypha.sql.duckdb.internal;
 import dev.hypha.Progress;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.RowReceiver;
+import dev.hypha.sql.SqlException;
 import dev.hypha.sql.SqlReport;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
 import dev.hypha.sql.duckdb.internal.files.ColumnUse;
@@ -42,6 +43,14 @@ final class QueryRun {
     }
 
     SqlReport run(Terms terms, RowReceiver receiver) throws InterruptedException {
+        try {
+            return answer(terms, receiver);
+        } catch (SqlException e) {
+            throw e.kind() == SqlException.Kind.WRONG ? report.explained(e, query::names) : e;
+        }
+    }
+
+    private SqlReport answer(Terms terms, RowReceiver receiver) throws InterruptedException {
         Map<String, Source> sources = tables.of(query);
         createViews(sources);
         List<Column> result = List.of();
@@ -74,7 +83,9 @@ final class QueryRun {
                     fill(name, columns, List.of(CatalogueRows.of(tables, splitter.scan(name, columns))));
                 case Source.Local(OpenTable table, List<TableColumn> common) -> {
                     files.addAll(table.paths());
-                    views.add(view(name, table.select(new ColumnUse(query.columnsOf(name), columns), tables.node())));
+                    views.add(view(
+                            name,
+                            table.select(ColumnUse.of(query.columnsOf(name)).withTypes(common), tables.node())));
                     noteTraps(common);
                 }
                 case Source.Remote(ClusterFiles.Spread table) -> {
@@ -101,10 +112,13 @@ final class QueryRun {
                 report.note(
                         "the times of " + each.name()
                                 + " have no offset, and are taken as UTC; if they are local times, declare the column as timestamp");
-            } else if (each.guessed() && each.type().equals("JSON") && query.takesPartOf(each.name())) {
-                report.note("the parts of " + each.name()
-                        + " are JSON, which compares as text and counts elements from 0; cast them, as in "
-                        + each.name() + ".ms::double");
+            } else if (each.guessed() && each.type().equals("JSON") && query.mayMisreadJson(each.name())) {
+                report.noteOn(
+                        each.name(),
+                        "the parts of " + each.name()
+                                + " are JSON, which compares as text, keeps the quotes of strings and counts elements from 0; write ("
+                                + each.name() + "->>'name') for a string, " + each.name()
+                                + ".ms::double for a number, and json_array_length for the length of a list");
             }
         }
     }

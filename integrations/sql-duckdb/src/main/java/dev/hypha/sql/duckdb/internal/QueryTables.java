@@ -6,11 +6,11 @@ import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.ClusterFiles;
 import dev.hypha.sql.duckdb.internal.files.ColumnUse;
-import dev.hypha.sql.duckdb.internal.files.CommonTypes;
 import dev.hypha.sql.duckdb.internal.files.Engines;
 import dev.hypha.sql.duckdb.internal.files.LocalTables;
 import dev.hypha.sql.duckdb.internal.files.TableColumn;
 import dev.hypha.sql.duckdb.internal.files.TableRights;
+import dev.hypha.sql.duckdb.internal.files.TableTypes;
 import dev.hypha.sql.duckdb.internal.plan.ParsedQuery;
 import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.sql.internal.QueryCalls;
@@ -123,8 +123,8 @@ final class QueryTables implements AutoCloseable {
         ColumnUse use = ColumnUse.of(used);
         LocalTables.Lease described = engines.tables().open(table, use, () -> session);
         leases.add(described);
-        described.table().notes().forEach(report::note);
-        List<TableColumn> common = CommonTypes.of(session, described.table().columns(), report::note);
+        List<TableColumn> common =
+                TableTypes.decide(session, List.of(described.table().facts()), report);
         leases.add(engines.tables().reopen(table, described, use.withTypes(common), session));
         return new Source.Local(leases.getLast().table(), common);
     }

@@ -2,12 +2,13 @@ package dev.hypha.sql.duckdb.internal.child;
 
 import dev.hypha.sql.SqlException;
 import dev.hypha.text.Quotes;
+import dev.hypha.text.RowFields;
 import dev.hypha.text.Separator;
+import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the separator and the names of a table, whose cells may all be texts.
@@ -24,20 +26,16 @@ final class CsvLayout {
 
     private static final Pattern TOTALS = Pattern.compile("(?i)((grand )?totals?|sum(me)?|gesamt(summe|ergebnis)?):?");
 
+    private static final Pattern SPACE_IN_TEXT = Pattern.compile("\\S \\S");
+    private static final Pattern UUID_OR_JSON = Pattern.compile("(?s)[-\\p{XDigit}]{36}|\\{.*}");
+    private static final int FIRST_ROWS = 100;
     private static final Duration RECENT = Duration.ofMinutes(1);
 
     private CsvLayout() {}
 
     static TextRows open(TextFile file) throws IOException {
         Quotes quotes = file.options.quotes();
-        TextRows rows = TextRows.open(
-                file.path,
-                withHeader(
-                        file.path,
-                        withSeparator(file.path, file.options.format(), quotes),
-                        quotes,
-                        List.copyOf(file.declared.keySet())),
-                quotes);
+        TextRows rows = TextRows.open(file.path, withHeader(file, withSeparator(file)), quotes);
         rows.skipRepeatedHeadersIf(file::skipsRepeatedHeader);
         return rows;
     }
@@ -58,6 +56,20 @@ final class CsvLayout {
             file.notes.add(
                     file.path
                             + " seems to have no header, so its columns are column1, column2 and so on; declare them, or set the option header=yes");
+        }
+        if (header.size() == file.declared.size()
+                && !header.isEmpty()
+                && !file.hasOption("header")
+                && !namesDeclared(file, header)) {
+            file.notes.add("the first row of " + file.path + " is taken for a header, though it has no declared name: "
+                    + RowFields.shown(header.toString()) + "; the option header=no reads it as a row");
+        }
+        if (rows.separator().equals(Separator.BLANKS)
+                && !file.hasOption("separator")
+                && rows.opening().contains("\t\t")
+                && SPACE_IN_TEXT.matcher(rows.opening()).find()) {
+            file.notes.add("both tabs and spaces divide the columns of " + file.path
+                    + "; if only tabs do, set the option separator=tab");
         }
         return header.isEmpty()
                 ? unique(List.copyOf(file.declared.keySet()), rows.line() > 0 ? rows.size() : 0)
@@ -80,13 +92,18 @@ final class CsvLayout {
     }
 
     /// A CSV file with one column has no separator, and the blanks in it belong to its texts.
-    private static TextFormat withSeparator(Path file, TextFormat format, Quotes quotes) throws IOException {
-        if (format.separator().isPresent() || !file.getFileName().toString().matches("(?i).*\\.[ct]sv(\\.\\w{2,3})?")) {
+    private static TextFormat withSeparator(TextFile file) throws IOException {
+        TextFormat format = file.options.format();
+        boolean isNamedCsv = file.path.getFileName().toString().matches("(?i).*\\.[ct]sv(\\.\\w{2,3})?");
+        if (format.separator().isPresent() || (!isNamedCsv && file.declared.size() < 2)) {
             return format;
         }
-        try (TextRows rows = TextRows.open(file, format, quotes)) {
+        try (TextRows rows = TextRows.open(file.path, format, file.options.quotes())) {
             if (!rows.separator().equals(Separator.BLANKS)) {
                 return format;
+            } else if (!isNamedCsv) {
+                TextFormat tabs = format.with("separator", "tab");
+                return hasDeclaredWidth(file, tabs) ? tabs : format;
             }
             // Few or ragged rows show no separator either; the first line may, and the ragged one is then named.
             return format.with(
@@ -98,20 +115,56 @@ final class CsvLayout {
         }
     }
 
+    /// Whether the first rows have one cell for each declared column.
+    private static boolean hasDeclaredWidth(TextFile file, TextFormat format) throws IOException {
+        try (TextRows rows = TextRows.open(file.path, format.with("header", "no"), file.options.quotes())) {
+            for (int row = 0; row < FIRST_ROWS && rows.next(); row++) {
+                if (rows.size() != file.declared.size()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (TextException e) {
+            return false; // the quotes do not fit this separator
+        }
+    }
+
     /// `TextRows` knows a header only by the numbers below it. Tables often have none, but nearly all have a
     /// header.
-    private static TextFormat withHeader(Path file, TextFormat format, Quotes quotes, List<String> declared)
-            throws IOException {
+    private static TextFormat withHeader(TextFile file, TextFormat format) throws IOException {
         if (format.header().isPresent()) {
             return format;
         }
         TextFormat with = format.with("header", "yes");
-        try (TextRows rows = TextRows.open(file, with, quotes)) {
+        try (TextRows rows = TextRows.open(file.path, with, file.options.quotes())) {
             List<String> first = rows.header();
-            boolean isHeader = first.stream().anyMatch(name -> declared.stream().anyMatch(name::equalsIgnoreCase))
-                    || (declared.size() != first.size() && first.stream().noneMatch(NUMBER.asMatchPredicate()));
-            return isHeader ? with : format;
+            if (namesDeclared(file, first)) {
+                return with;
+            } else if (file.declared.size() != first.size()) {
+                return first.stream().noneMatch(NUMBER.asMatchPredicate()) ? with : format;
+            }
+            return fitsDeclaredTypes(file, first) ? format.with("header", "no") : format;
         }
+    }
+
+    private static boolean namesDeclared(TextFile file, List<String> row) {
+        return row.stream()
+                .anyMatch(name -> !file.typeOf(name).isEmpty()
+                        || !file.typeOf(file.nameOf(name)).isEmpty());
+    }
+
+    /// Whether some columns are declared as no texts, and a row has no name in any of these.
+    private static boolean fitsDeclaredTypes(TextFile file, List<String> row) {
+        List<String> types = List.copyOf(file.declared.values());
+        List<String> cells = IntStream.range(0, row.size())
+                .filter(at -> !types.get(at).equals("VARCHAR"))
+                .mapToObj(row::get)
+                .toList();
+        return !cells.isEmpty()
+                && cells.stream()
+                        .allMatch(cell -> Look.of(cell) != Look.WORD
+                                || file.options.nulls().contains(cell)
+                                || UUID_OR_JSON.matcher(cell).matches());
     }
 
     private static List<String> unique(List<String> names, int width) {

@@ -56,6 +56,9 @@ final class CsvReader {
                 } else {
                     List<CleanRows.Cell> cells = cells();
                     clean.write(rows.line(), cells);
+                    if (rows.joinsRows()) {
+                        file.noteJoinedRows(rows.line());
+                    }
                     firstCell = cells.isEmpty() ? "" : cells.getFirst().value();
                     lacksLineEnd = rows.lacksLineEnd();
                 }

@@ -1,34 +1,23 @@
 package dev.hypha.sql.duckdb.internal.child;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /// A column of one text file, and what all its values could be.
 ///
-/// @param file the file
 /// @param key the name of the column in the clean rows; in a plain file its position or spelling, or [#CONSTANT] and
 ///     its value
-/// @param name its name in the file, or one by its position
-/// @param kinds the bits of the [Kind]s that all its values have
 /// @param decimalComma whether its numbers are written like `1.234,5`
-/// @param oddValue the first value that makes a text of what mostly looks like numbers or dates, with its line; or
-///     empty
-/// @param isBare whether DuckDB reads its numbers and times as they are written
-/// @param lacksOffset whether it has a time of day without an offset
-/// @param doubt how else its numbers could be read; or empty
+/// @param fitsSign whether all its numbers can have that decimal sign
+/// @param isUnadorned whether its numbers have no comma and no plus, and no value is an empty string
 /// @param provenType its declared type, if a check beyond the kinds has shown that all values fit; or empty
 /// @param isRewritten whether DuckDB's parser of JSON may write one of its values in another way, as `19.9` for `19.90`
 public record FileColumn(
-        String file,
+        ColumnFacts facts,
         String key,
-        String name,
-        long kinds,
         boolean decimalComma,
-        String oddValue,
-        boolean isBare,
-        boolean lacksOffset,
-        String doubt,
+        boolean fitsSign,
+        boolean isUnadorned,
         String provenType,
         boolean isRewritten) {
     /// Begins the key of a column that comes from the path. No other key begins with a blank.
@@ -65,7 +54,7 @@ public record FileColumn(
             return type;
         }
 
-        @SuppressWarnings("EnumOrdinal") // only a process and its own child exchange the bits
+        @SuppressWarnings("EnumOrdinal") // nodes exchange the bits, so the order of the kinds is fixed
         public long bit() {
             return 1L << ordinal();
         }
@@ -73,7 +62,36 @@ public record FileColumn(
 
     /// Whether all its values have a kind.
     public boolean is(Kind kind) {
-        return (kinds & kind.bit()) != 0;
+        return fitsSign ? facts.is(kind) : kind == Kind.TEXT;
+    }
+
+    public String file() {
+        return facts.file();
+    }
+
+    /// Its name in the file, or one by its position.
+    public String name() {
+        return facts.name();
+    }
+
+    /// Whether DuckDB reads its numbers and times as they are written.
+    public boolean isBare() {
+        return isUnadorned && !decimalComma;
+    }
+
+    /// Returns it with the decimal sign of the whole table. A proof of its type held only for its own.
+    public FileColumn withSign(char sign) {
+        if (decimalComma == (sign == ',') || facts.is(Kind.HUGE)) {
+            return this;
+        }
+        return new FileColumn(
+                facts,
+                key,
+                sign == ',',
+                ColumnFacts.numbersOf(List.of(facts)).allows(sign),
+                isUnadorned,
+                "",
+                isRewritten);
     }
 
     /// Whether all its values have the kind with this type.
@@ -92,37 +110,31 @@ public record FileColumn(
     }
 
     FileColumn withProvenType(String type) {
-        return new FileColumn(
-                file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt, type, isRewritten);
+        return new FileColumn(facts, key, decimalComma, fitsSign, isUnadorned, type, isRewritten);
     }
 
     /// Its name as SQL compares it.
     public String lowerName() {
-        return name.toLowerCase(Locale.ROOT);
+        return facts.lowerName();
     }
 
-    /// The first type that fits all its values.
-    public String type() {
-        return Stream.of(Kind.values()).filter(this::is).findFirst().orElse(Kind.TEXT).type;
+    /// Whether it is known that all its values have its declared type, if it has one.
+    public boolean fitsDeclared() {
+        return facts.declared().isEmpty() || converts(facts.declared());
     }
 
     List<Object> asRow() {
-        return List.of(
-                file, key, name, kinds, decimalComma, oddValue, isBare, lacksOffset, doubt, provenType, isRewritten);
+        return List.of(facts.asRow(), key, decimalComma, fitsSign, isUnadorned, provenType, isRewritten);
     }
 
     static FileColumn of(List<?> row) {
         return new FileColumn(
-                (String) row.get(0),
+                ColumnFacts.of((List<?>) row.get(0)),
                 (String) row.get(1),
-                (String) row.get(2),
-                (Long) row.get(3),
+                (Boolean) row.get(2),
+                (Boolean) row.get(3),
                 (Boolean) row.get(4),
                 (String) row.get(5),
-                (Boolean) row.get(6),
-                (Boolean) row.get(7),
-                (String) row.get(8),
-                (String) row.get(9),
-                (Boolean) row.get(10));
+                (Boolean) row.get(6));
     }
 }

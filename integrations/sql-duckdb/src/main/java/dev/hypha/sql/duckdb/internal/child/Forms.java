@@ -8,6 +8,7 @@ final class Forms {
     static final int TRUE = 1;
     static final int NESTED = 1 << 1;
     static final int QUOTED_DIGITS = 1 << 2;
+    static final int EMPTY = 1 << 19;
     private static final int CODE = 1 << 3;
     private static final int DATE = 1 << 4;
     private static final int LOCAL_TIME = 1 << 5;
@@ -18,8 +19,13 @@ final class Forms {
     private static final int POINT = 1 << 9;
     private static final int COMMA = 1 << 13;
 
+    private static final int LARGE = 1 << 17;
+
     /// Shifts the form of a number whose decimals may be a group of thousands.
     private static final int UNCLEAR = 2;
+
+    /// Each value with a form but [#EMPTY] must be [Look#TYPED].
+    static final int LENGTH_MAX = Look.BYTES_MAX;
 
     private static final int DIGITS_MAX = 18;
     private static final int DATE_LENGTH = 10;
@@ -37,21 +43,26 @@ final class Forms {
         }
         boolean hasZero = bytes[first] == '0';
         if (hasZero && end > first + 1) {
-            return end == to && minus == 0 ? CODE : 0;
+            return end == to && minus == 0 && to - from <= LENGTH_MAX ? CODE : 0;
         }
         if (end == to) {
             return end - first <= DIGITS_MAX || (end - first == DIGITS_MAX + 1 && bytes[first] < '9')
-                    ? WHOLE << minus
+                    ? (isLarge(end - first, bytes[first]) ? LARGE : WHOLE) << minus
                     : 0;
         }
         if (bytes[end] != '.' && bytes[end] != ',') {
             return ofTime(bytes, from, to);
         }
-        if (end + 1 == to || Bytes.digitsEnd(bytes, end + 1) != to) {
+        if (end + 1 == to || to - from > LENGTH_MAX || Bytes.digitsEnd(bytes, end + 1) != to) {
             return 0;
         }
         return (bytes[end] == '.' ? POINT : COMMA)
                 << (minus + (to - end == 4 && end - first <= 3 && !hasZero ? UNCLEAR : 0));
+    }
+
+    /// Whether a whole number is about 2^53 or more, so that a double may round it.
+    static boolean isLarge(int digits, int firstDigit) {
+        return digits > 16 || (digits == 16 && firstDigit == '9');
     }
 
     private static boolean isWord(byte[] bytes, int from, int to, String word) {

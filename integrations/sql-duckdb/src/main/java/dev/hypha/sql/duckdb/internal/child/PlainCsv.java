@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextRows;
+import dev.hypha.text.internal.JoinedRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,9 +19,11 @@ final class PlainCsv extends PlainScan {
     private final byte[][] nulls;
     private final TypeGuess[] guesses;
 
-    /// The line that each guess has seen last. A row that a buffer cuts off is read twice, and must count once.
-    private final long[] addedLines;
+    /// How many fields of the row the guesses have seen. A row that a buffer cuts off is read twice, and must count
+    /// once.
+    private int addedFields;
 
+    private final boolean notesJoinedRows;
     private final @Nullable ExtractColumn[] columns;
     private int linesWithin;
 
@@ -45,7 +48,7 @@ final class PlainCsv extends PlainScan {
                 .getBytes(UTF_8);
         nulls = file.options.nulls().stream().map(each -> each.getBytes(UTF_8)).toArray(byte[][]::new);
         guesses = file.fields.stream().map(each -> new TypeGuess(each.type())).toArray(TypeGuess[]::new);
-        addedLines = new long[guesses.length];
+        notesJoinedRows = !file.hasOption("quotes");
     }
 
     /// @param content the file, or a copy of it
@@ -127,15 +130,21 @@ final class PlainCsv extends PlainScan {
             begin = at + 1;
             at = bytes[begin] == '"' ? quoted(field, begin + 1) : bare(field, begin);
             if (at < 0) {
+                addedFields = field;
                 return at;
             }
         }
         int quote = bytes[begin] == '"' ? 1 : 0;
         boolean mayRepeatHeader =
                 at - begin - 2 * quote == lastName.length && lastName.length > 0 && has(begin + quote, lastName);
-        if (mayRepeatHeader || at - from < guesses.length) {
+        if (mayRepeatHeader
+                || at - from < guesses.length
+                || (linesWithin > 0
+                        && notesJoinedRows
+                        && JoinedRows.areIn(bytes, from, at, separator, guesses.length))) {
             return NOT_PLAIN;
         }
+        addedFields = 0;
         lastRow = from;
         extracted.row++;
         lastLine = lines + 1;
@@ -185,9 +194,12 @@ final class PlainCsv extends PlainScan {
 
     private void add(int field, int from, int to, boolean hasQuotes) {
         TypeGuess guess = guesses[field];
-        if (!guess.isSettled() && (from == to || !guess.addIfKnown(bytes, from, to)) && addedLines[field] <= lines) {
-            addedLines[field] = lines + 1;
-            guess.addField(cell(from, to), lines + 1);
+        if (field >= addedFields) {
+            if (from < to && guess.isSettled()) {
+                guess.count(Look.of(bytes, from, to));
+            } else if (from == to || !guess.addIfKnown(bytes, from, to)) {
+                guess.addField(cell(from, to), lines + 1);
+            }
         }
         ExtractColumn column = columns[field];
         if (column != null && hasQuotes) {

@@ -144,19 +144,25 @@ final class PlainJson extends PlainScan {
     private void add(TypeGuess guess, int from, int to) throws IOException {
         boolean isKnown = switch (bytes[from]) {
             case 'n' -> true;
-            case '"' ->
-                guess.isSettled()
-                        || guess.knows(
-                                Bytes.digitsEnd(bytes, from + 1) == to - 1
-                                        ? Forms.QUOTED_DIGITS
-                                        : Forms.ofTime(bytes, from + 1, to - 1));
-            case 't', 'f' -> guess.knows(Forms.TRUE);
-            case '{', '[' -> guess.knows(Forms.NESTED);
+            case '"' -> addString(guess, from + 1, to - 1);
+            case 't', 'f' -> guess.addIfKnown(Forms.TRUE);
+            case '{', '[' -> guess.addIfKnown(Forms.NESTED);
             default -> guess.addIfKnown(bytes, from, to);
         };
         if (!isKnown) {
             addNew(guess, from, to);
         }
+    }
+
+    /// Returns false if the string must be parsed.
+    private boolean addString(TypeGuess guess, int from, int to) {
+        if (guess.isSettled()) {
+            guess.count(lastEscape < from ? Look.of(bytes, from, to) : Look.ofEscaped(bytes, from, to));
+            return true;
+        }
+        boolean isDigits = to - from <= Forms.LENGTH_MAX && Bytes.digitsEnd(bytes, from) == to;
+        return guess.addIfKnown(
+                from == to ? Forms.EMPTY : isDigits ? Forms.QUOTED_DIGITS : Forms.ofTime(bytes, from, to));
     }
 
     private void addNew(TypeGuess guess, int from, int to) throws IOException {

@@ -6,6 +6,7 @@ import dev.hypha.sql.SqlException;
 import dev.hypha.text.TextInput;
 import dev.hypha.text.TextOptions;
 import dev.hypha.text.internal.Ambiguities;
+import dev.hypha.text.internal.JoinedRows;
 import dev.hypha.text.internal.MissingValues;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +42,12 @@ final class TextFile {
 
     final List<Field> fields = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
+    private final Set<String> givenOptions;
     private final List<String> losses = new ArrayList<>();
     private final List<String> choices = new ArrayList<>();
     private final LongSummaryStatistics repeatedHeaders = new LongSummaryStatistics();
     private long skippedLines;
+    private boolean hasJoinedRows;
     private String firstSkipped = "";
 
     /// @param type the declared one, or empty
@@ -54,6 +58,11 @@ final class TextFile {
         this.options = TextOptions.of(options);
         this.ambiguities = Ambiguities.of(options);
         this.declared = declared;
+        this.givenOptions = options.keySet();
+    }
+
+    boolean hasOption(String name) {
+        return givenOptions.contains(name);
     }
 
     boolean isJson() throws IOException {
@@ -127,6 +136,14 @@ final class TextFile {
         return !ambiguities.keepsRepeatedHeaders();
     }
 
+    void noteJoinedRows(long line) {
+        if (!hasJoinedRows && !hasOption("quotes")) {
+            choices.add("line " + line + " of " + path + " " + JoinedRows.PROBLEM
+                    + "; the option quotes=none reads them as rows, and quotes=doubled hides this note");
+        }
+        hasJoinedRows = true;
+    }
+
     void skipUnfinished(long line) {
         losses.add("line " + line + " of " + path + " is left out, because it is the last one and unfinished");
     }
@@ -149,25 +166,19 @@ final class TextFile {
         addPathColumns();
         List<FileColumn> columns = new ArrayList<>();
         for (Field each : fields) {
-            boolean isWhole = each.type.matches("BIGINT|INTEGER|HUGEINT");
-            columns.add(each.guess.describe(this, each, each.guess.sign.decide(decimal, isWhole, ofOthers, separator)));
-            notePlus(each, columns.getLast());
+            boolean isOfPath = each.key.startsWith(FileColumn.CONSTANT);
+            columns.add(each.guess.describe(
+                    path,
+                    each,
+                    new ColumnFacts.Signs(
+                            each.guess.numbers(),
+                            separator,
+                            decimal,
+                            ofOthers,
+                            ambiguities.signIsByFile() || isOfPath,
+                            ambiguities.plusIsSign())));
         }
         return new FileContent(columns, losses, notes, rowBytes, width, csvOptions, choices);
-    }
-
-    /// `+1000` beside `-1000` may also be the offset of a time zone.
-    private void notePlus(Field field, FileColumn column) {
-        if (field.type.isEmpty()
-                && column.is(FileColumn.Kind.NUMBER)
-                && ambiguities.plusIsSign().isEmpty()) {
-            field.guess
-                    .firstPlus()
-                    .ifPresent(
-                            value -> choices.add(
-                                    "the column " + field.name + " of " + path + " has " + value
-                                            + ", which is read as a number; the option plus=text keeps it as written, and plus=number hides this note"));
-        }
     }
 
     private void addPathColumns() {

@@ -166,18 +166,17 @@ public final class ClusterFiles {
         } while (answers.answered().isEmpty() && !spares.isEmpty());
         answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
         report.requireSome(table, !answers.answered().isEmpty());
+        List<TableFacts> facts = new ArrayList<>();
         answers.answered().forEach((node, description) -> {
             description.refusal().ifPresent(refusal -> {
                 throw refusal.from(node);
             });
-            description.notes().forEach(note -> report.note("on node " + node + ": " + note));
+            facts.add(description
+                    .facts()
+                    .orElseGet(() -> new TableFacts(description.columns(), List.of(), List.of(), description.notes()))
+                    .on(node));
         });
-        List<TableColumn> columns = CommonTypes.of(
-                session,
-                answers.answered().values().stream()
-                        .flatMap(each -> each.columns().stream())
-                        .toList(),
-                report::note);
+        List<TableColumn> columns = TableTypes.decide(session, facts, report);
         noteSharedFiles(table, answers.answered());
         if (columns.stream().anyMatch(each -> each.type().contains(";"))) {
             throw SqlException.Kind.FILE.because(

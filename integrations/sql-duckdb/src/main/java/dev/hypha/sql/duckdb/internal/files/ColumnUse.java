@@ -1,6 +1,7 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.sql.Column;
+import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,14 +13,27 @@ import java.util.stream.Collectors;
 ///
 /// @param names in lower case, among which are all columns that it uses; empty if it may use any
 /// @param columns those of the whole table; none until all files of all nodes have been described
-public record ColumnUse(Optional<Set<String>> names, List<Column> columns) {
+/// @param signs see [TableColumn#signs], by the names in lower case
+public record ColumnUse(Optional<Set<String>> names, List<Column> columns, Map<String, Map<String, String>> signs) {
     /// Before the types are known.
     public static ColumnUse of(Optional<Set<String>> names) {
-        return new ColumnUse(names, List.of());
+        return new ColumnUse(names, List.of(), Map.of());
     }
 
     public ColumnUse withTypes(List<TableColumn> common) {
-        return new ColumnUse(names, common.stream().map(TableColumn::column).toList());
+        return new ColumnUse(
+                names,
+                common.stream().map(TableColumn::column).toList(),
+                common.stream().collect(Collectors.toMap(TableColumn::key, TableColumn::signs, (first, _) -> first)));
+    }
+
+    /// Gives the column of a file the decimal sign of its table.
+    FileColumn signed(FileColumn column) {
+        String sign = signs.getOrDefault(column.lowerName(), Map.of())
+                .get(String.valueOf(column.facts().signs().separator()));
+        return sign == null || !TableSigns.isShared(column.facts())
+                ? column
+                : column.withSign(sign.equals(",") ? ',' : '.');
     }
 
     boolean includes(String column) {

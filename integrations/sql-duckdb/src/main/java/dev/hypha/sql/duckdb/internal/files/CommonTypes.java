@@ -5,15 +5,16 @@ import dev.hypha.sql.duckdb.internal.process.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the columns of a table from those of all its files, so that it does not matter which node has which.
-public final class CommonTypes {
+final class CommonTypes {
     private static final String TEXT = "VARCHAR";
     private static final String NOTHING = "\"NULL\"";
     private static final String SIMPLE = "(?:TIME(?:STAMP)? WITH TIME ZONE|DECIMAL\\(\\d+,\\d+\\)|\\w+)(?:\\[\\d*])*+";
@@ -25,7 +26,7 @@ public final class CommonTypes {
     /// Returns the columns of the table.
     ///
     /// @param parts the columns of each file; equal ones need not be repeated
-    public static List<TableColumn> of(Session session, List<TableColumn> parts, Consumer<String> notes)
+    static List<TableColumn> of(Session session, List<TableColumn> parts, BiConsumer<String, String> notes)
             throws InterruptedException {
         List<TableColumn> columns = new ArrayList<>();
         for (List<TableColumn> same : parts.stream()
@@ -40,14 +41,25 @@ public final class CommonTypes {
                     && all.stream()
                             .anyMatch(each ->
                                     !each.contains(TEXT) && !each.startsWith("STRUCT") && !each.contains(NOTHING))) {
-                notes.accept("the column " + name + " compares as text, because its files have the types "
-                        + new TreeSet<>(all) + "; declare its type, or convert it with try_cast");
+                notes.accept(
+                        name,
+                        "the column " + name + " compares as text, because its files have the types "
+                                + new TreeSet<>(all) + "; declare its type, or convert it with try_cast");
+            } else if (type.equals("DOUBLE")
+                    && same.stream()
+                            .anyMatch(each -> !each.guessed() && each.type().matches("U?(BIG|HUGE)INT"))) {
+                notes.accept(
+                        name,
+                        "the column " + name
+                                + " rounds whole numbers of 16 digits and more, because its files have the types "
+                                + new TreeSet<>(all) + "; write all with the same type");
             }
             columns.add(new TableColumn(
                     name,
                     type.isEmpty() && same.stream().anyMatch(each -> each.type().equals(NOTHING)) ? NOTHING : type,
                     same.stream().anyMatch(TableColumn::guessed),
-                    same.stream().anyMatch(TableColumn::lacksOffset)));
+                    same.stream().anyMatch(TableColumn::lacksOffset),
+                    Map.of()));
         }
         return columns;
     }

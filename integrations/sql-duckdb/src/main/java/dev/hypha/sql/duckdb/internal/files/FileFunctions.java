@@ -79,9 +79,15 @@ final class FileFunctions {
         }
     }
 
+    /// @param columns and `notes` serve older releases, which neither send nor read `facts`
     record Description(
-            List<TableColumn> columns, List<String> notes, Optional<Refusal> refusal, List<Long> fingerprints) {
+            List<TableColumn> columns,
+            List<String> notes,
+            Optional<Refusal> refusal,
+            List<Long> fingerprints,
+            Optional<TableFacts> facts) {
         Description {
+            facts = Objects.requireNonNullElse(facts, Optional.empty());
             fingerprints = Objects.requireNonNullElse(fingerprints, List.of()); // the third release sends none
         }
     }
@@ -148,13 +154,16 @@ final class FileFunctions {
             borrowed.add(borrow(engines));
             return borrowed.getLast();
         })) {
+            TableFacts facts = open.table().facts();
+            TableFacts alone = TableTypes.decidedAlone(facts);
             return new Description(
-                    open.table().columns(),
-                    open.table().notes(),
+                    alone.stored(),
+                    alone.notes(),
                     Optional.empty(),
-                    open.table().fingerprints());
+                    open.table().fingerprints(),
+                    Optional.of(facts));
         } catch (SqlException e) {
-            return new Description(List.of(), List.of(), Refusal.of(e), List.of());
+            return new Description(List.of(), List.of(), Refusal.of(e), List.of(), Optional.empty());
         } finally {
             borrowed.forEach(Session::close);
         }

@@ -3,6 +3,8 @@ package dev.hypha.sql.duckdb.internal.files;
 import dev.hypha.Progress;
 import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.sql.FileTable;
+import dev.hypha.sql.duckdb.internal.child.ColumnFacts;
+import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.child.FileContent;
 import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.text.TextOptions;
@@ -39,6 +41,7 @@ public final class OpenTable {
     private final List<TextSource> texts;
     private final Map<String, TextColumn> textColumns;
     private final boolean hasOrigin;
+    private final List<ColumnFacts> textFacts;
 
     private OpenTable(FileTable table, List<DataFile> files, List<ParquetFiles> parquet, List<TextSource> texts) {
         this.table = table;
@@ -46,6 +49,8 @@ public final class OpenTable {
         this.parquet = parquet;
         this.texts = texts;
         textColumns = TextColumn.byName(texts.stream().flatMap(TextSource::columns));
+        textFacts = ColumnFacts.condensed(
+                texts.stream().flatMap(TextSource::columns).map(FileColumn::facts));
         hasOrigin = TextOptions.of(table.options()).hasOrigin();
     }
 
@@ -137,21 +142,22 @@ public final class OpenTable {
                 .toList();
     }
 
-    /// Its columns, once for each type that they have in a file; see [CommonTypes]. Without files, the declared
-    /// ones.
-    public List<TableColumn> columns() {
-        Stream<TableColumn> own = textColumns.isEmpty() && parquet.isEmpty()
+    /// What [TableTypes] needs. Without files, it has the declared columns.
+    public TableFacts facts() {
+        Stream<TableColumn> stored = textColumns.isEmpty() && parquet.isEmpty()
                 ? table.columns().stream().map(each -> new TableColumn(each.name(), each.type(), false))
-                : Stream.concat(
-                        parquet.stream().flatMap(each -> each.columns().stream()),
-                        texts.stream().flatMap(TextSource::columns).map(each -> TextColumn.describe(each, table)));
-        return Stream.concat(own, TableView.ORIGIN.stream().filter(_ -> hasOrigin))
-                .distinct()
-                .toList();
+                : parquet.stream().flatMap(each -> each.columns().stream());
+        TableFacts columns = new TableFacts(
+                stored.distinct().toList(), textFacts, hasOrigin ? TableView.ORIGIN : List.of(), List.of());
+        return new TableFacts(
+                columns.stored(),
+                textFacts,
+                columns.appended(),
+                notes(columns.keys().collect(Collectors.toSet())));
     }
 
     /// What a reader of results should know about its files.
-    public List<String> notes() {
+    private List<String> notes(Set<String> present) {
         List<String> notes = new ArrayList<>();
         List<FileContent> contents =
                 texts.stream().flatMap(each -> each.contents().stream()).toList();
@@ -169,9 +175,6 @@ public final class OpenTable {
                         note -> note.substring(note.lastIndexOf(';')), TreeMap::new, Collectors.toList()))
                 .values()
                 .forEach(withOneOption -> addSome(notes, withOneOption.stream()));
-        addSome(notes, textColumns.values().stream().flatMap(each -> each.doubt().stream()));
-        addSome(notes, textColumns.values().stream().flatMap(each -> each.whyText(table).stream()));
-        Set<String> present = columns().stream().map(TableColumn::key).collect(Collectors.toSet());
         table.columns().stream()
                 .filter(each -> !present.contains(each.name().toLowerCase(Locale.ROOT)))
                 .forEach(each -> notes.add(
@@ -182,7 +185,7 @@ public final class OpenTable {
         return notes.stream().map(ObjectCopies::withObjects).toList();
     }
 
-    private static void addSome(List<String> notes, Stream<String> ofOneKind) {
+    static void addSome(List<String> notes, Stream<String> ofOneKind) {
         List<String> all = ofOneKind.toList();
         notes.addAll(all.subList(0, Math.min(all.size(), NOTES_MAX)));
         if (all.size() > NOTES_MAX) {

@@ -83,10 +83,10 @@ record PlainText(
     }
 
     /// The columns that DuckDB parses to their types at once, with these. It reads the others as texts.
-    Map<String, String> parsed(List<Column> wanted) {
-        Map<String, TextColumn> own = TextColumn.byName(columns());
+    Map<String, String> parsed(ColumnUse use) {
+        Map<String, TextColumn> own = TextColumn.byName(columns().map(use::signed));
         Map<String, String> types = new HashMap<>();
-        for (Column each : wanted) {
+        for (Column each : use.columns()) {
             String name = each.name().toLowerCase(Locale.ROOT);
             Optional.ofNullable(own.get(name))
                     .map(it -> it.parts().getFirst())

@@ -2,6 +2,8 @@ package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.sql.Column;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /// A column of a table of files.
@@ -9,13 +11,22 @@ import java.util.regex.Pattern;
 /// @param type empty if no row has a value
 /// @param guessed whether the type is neither declared nor from a Parquet file
 /// @param lacksOffset whether times without an offset were taken as UTC
-public record TableColumn(String name, String type, boolean guessed, boolean lacksOffset) {
+/// @param signs the decimal sign of the text files with each separator; other files have their own
+public record TableColumn(String name, String type, boolean guessed, boolean lacksOffset, Map<String, String> signs) {
     private static final Pattern WHOLE = Pattern.compile("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)");
     private static final Pattern NUMBER = Pattern.compile(WHOLE + "|FLOAT|DOUBLE|DECIMAL\\(\\d+,(\\d+)\\)");
     private static final Pattern TIME = Pattern.compile("DATE|TIMESTAMP[A-Z_ ]*");
 
+    public TableColumn {
+        signs = Objects.requireNonNullElse(signs, Map.of()); // older releases send none
+    }
+
     public TableColumn(String name, String type, boolean guessed) {
-        this(name, type, guessed, false);
+        this(name, type, guessed, false, Map.of());
+    }
+
+    TableColumn withSigns(Map<String, String> decided) {
+        return new TableColumn(name, type, guessed, lacksOffset, decided);
     }
 
     String key() {

@@ -31,7 +31,7 @@ record TableView(FileTable table, ColumnUse use, Optional<String> node) {
         for (TextSource each : texts) {
             if (each instanceof PlainText plain) {
                 addCopies(copies, parts);
-                Map<String, String> parsed = plain.parsed(use.columns());
+                Map<String, String> parsed = plain.parsed(use);
                 parts.add(ofTexts(plain.columns(), parsed.keySet()) + "FROM (" + plain.rows(parsed, use) + ")");
             } else if (each instanceof TextCopy wide && wide.query().isPresent()) {
                 addCopies(copies, parts);
@@ -66,7 +66,7 @@ record TableView(FileTable table, ColumnUse use, Optional<String> node) {
     }
 
     private String ofTexts(Stream<FileColumn> columns, Set<String> parsed) {
-        Map<String, TextColumn> own = TextColumn.byName(columns);
+        Map<String, TextColumn> own = TextColumn.byName(columns.map(use::signed));
         return select((key, column) -> Optional.ofNullable(own.get(key))
                 // DuckDB may compute an unused column, whose bad values must not end the query.
                 .filter(it -> use.includes(key) || it.converts(column.type()))

@@ -1,6 +1,5 @@
 package dev.hypha.sql.duckdb.internal.files;
 
-import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.child.FileColumn.Kind;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One column in all text files of a table, and how its texts become values.
@@ -23,33 +21,6 @@ record TextColumn(List<FileColumn> parts) {
                 .parts
                 .add(each));
         return all;
-    }
-
-    static TableColumn describe(FileColumn column, FileTable table) {
-        return table.columns().stream()
-                .filter(declared -> declared.name().equalsIgnoreCase(column.name()))
-                .map(declared -> new TableColumn(column.name(), declared.type(), false))
-                .findAny()
-                .orElseGet(() -> new TableColumn(
-                        column.name(), column.type(), true, column.lacksOffset() && column.is(Kind.TIME)));
-    }
-
-    /// Warns of numbers that could be read in another way.
-    Optional<String> doubt() {
-        return parts.stream()
-                .filter(each -> !each.doubt().isEmpty())
-                .findFirst()
-                .map(each -> "the column " + each.name() + " of " + each.file() + " " + each.doubt());
-    }
-
-    /// Warns of a column that a user would take for numbers or dates, but that sorts and compares as texts.
-    Optional<String> whyText(FileTable table) {
-        return parts.stream()
-                .filter(each ->
-                        !each.oddValue().isEmpty() && describe(each, table).guessed())
-                .findFirst()
-                .map(each -> "the column " + each.name() + " compares as text, because in " + each.file() + " "
-                        + each.oddValue() + "; declare its type, or varchar if that is meant");
     }
 
     /// Whether no value can fail to become one of a type.
@@ -90,13 +61,19 @@ record TextColumn(List<FileColumn> parts) {
             String bare = "regexp_replace(" + text() + ", '^\\+?(-?)0*([0-9])', '\\1\\2')";
             fits += " AND regexp_full_match(" + bare + ", "
                     + bySign(SqlText.literal(FileColumn.WITH_POINT), SqlText.literal(FileColumn.WITH_COMMA)) + ")"
-                    + (TableColumn.isWhole(type)
-                            ? " AND regexp_full_match(" + normalized(type) + ", '[-+]?[0-9]+(\\.0*)?')"
-                            : "");
+                    + (TableColumn.isWhole(type) ? " AND (" + isWhole(normalized(type), type) + ")" : "");
         } else if (isTime(type)) { // a cast would read 14/03/26 as the year 14
             fits += " AND NOT regexp_matches(" + text() + ", '^\\s*[0-9]{1,2}[^0-9]')";
         }
         return "nullif(" + text() + ", '') IS NULL OR (" + fits + ")";
+    }
+
+    /// R writes 100000 as `1e+05`. From 10^11 on, a spreadsheet may have rounded a number with an exponent.
+    private static String isWhole(String number, String type) {
+        String value = "TRY_CAST(" + number + " AS DOUBLE)";
+        return "regexp_full_match(" + number + ", '[-+]?[0-9]+(\\.0*)?') OR (regexp_matches(" + number
+                + ", '[eE]') AND abs(" + value + ") <= 1e11 AND " + value + " = TRY_CAST(" + number + " AS " + type
+                + "))";
     }
 
     private static boolean isTime(String type) {

@@ -95,14 +95,14 @@ record TextCopy(Path path, List<DataFile> files, List<FileContent> contents, Opt
 
     /// Lets DuckDB check once the declared types that Hypha's readers cannot judge, such as `UUID`, so that queries
     /// need no check of their own; see [TextColumn#as].
-    TextCopy withProvenTypes(Session session, FileTable table) throws InterruptedException {
+    TextCopy withProvenTypes(Session session) throws InterruptedException {
         Map<String, String> types = new LinkedHashMap<>();
         List<String> checks = new ArrayList<>();
         TextColumn.byName(columns()).forEach((name, column) -> {
-            TableColumn declared = TextColumn.describe(column.parts().getFirst(), table);
-            if (!declared.guessed() && !column.converts(declared.type())) {
-                types.put(name, declared.type());
-                checks.add("bool_and(" + column.fits(declared.type()) + ")");
+            String declared = column.parts().getFirst().facts().declared();
+            if (!declared.isEmpty() && !column.converts(declared)) {
+                types.put(name, declared);
+                checks.add("bool_and(" + column.fits(declared) + ")");
             }
         });
         if (checks.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.hypha.sql.duckdb.internal.files;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
+import dev.hypha.sql.duckdb.internal.child.FileColumn;
 import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.text.TextOptions;
 import java.io.IOException;
@@ -49,7 +50,8 @@ record TextReading(Session session, FileTable table, ReadPath path, ColumnUse us
         }
         ColumnUse texts = new ColumnUse(
                 Optional.empty(),
-                plain.columns().map(each -> new Column(each.name(), "VARCHAR")).toList());
+                plain.columns().map(each -> new Column(each.name(), "VARCHAR")).toList(),
+                Map.of());
         if (plain.needsExtract(texts, path) && plain.file().size() > session.diskBytes() / 2) {
             return plain; // Hypha's readers may have to write all its rows, and cannot be stopped without ending the
             // query
@@ -86,9 +88,7 @@ record TextReading(Session session, FileTable table, ReadPath path, ColumnUse us
         Path extract = newFile.get();
         // Only Hypha's readers know which words are NULL in a declared type.
         return session.scan(table, file.path(), content, extract, names)
-                .filter(found -> found.columns().stream()
-                        .allMatch(each ->
-                                each.converts(TextColumn.describe(each, table).type())))
+                .filter(found -> found.columns().stream().allMatch(FileColumn::fitsDeclared))
                 .map(found -> new PlainText(
                         content,
                         file,
@@ -109,6 +109,6 @@ record TextReading(Session session, FileTable table, ReadPath path, ColumnUse us
     }
 
     private TextCopy cleanCopy(List<DataFile> files) throws IOException, InterruptedException {
-        return TextCopy.of(session, table, files, newFile.get(), path).withProvenTypes(session, table);
+        return TextCopy.of(session, table, files, newFile.get(), path).withProvenTypes(session);
     }
 }

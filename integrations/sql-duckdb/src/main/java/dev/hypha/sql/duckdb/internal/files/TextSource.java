@@ -35,7 +35,9 @@ sealed interface TextSource permits TextCopy, PlainText {
             return true;
         }
         Map<String, String> types = use.types();
-        return columns().allMatch(each -> each.converts(types.getOrDefault(each.lowerName(), "VARCHAR")));
+        return columns()
+                .map(use::signed)
+                .allMatch(each -> each.converts(types.getOrDefault(each.lowerName(), "VARCHAR")));
     }
 
     /// All files that DuckDB may read.

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A query that is one `SELECT`, and reads nothing but tables by their names.
 public final class ParsedQuery {
+    private static final Pattern OF_LISTS =
+            Pattern.compile("(?i)len|length|contains|unnest|(list|array)_(length|contains|has)");
+
     /// They read nothing, and run no further SQL.
     private static final List<String> TABLE_FUNCTIONS =
             List.of("range", "generate_series", "unnest", "json_each", "json_tree");
@@ -190,19 +194,26 @@ public final class ParsedQuery {
                 .anyMatch(node -> node.path("function_name").asText().equalsIgnoreCase("timezone"));
     }
 
-    /// Whether it has `column[1]`, or `column.field` without a cast.
-    public boolean takesPartOf(String column) {
+    /// Whether it treats a column of JSON like a struct or a list: it has `column[1]`, `len(column)`, or `column.field`
+    /// without a cast to another type than text.
+    public boolean mayMisreadJson(String column) {
         Set<JsonNode> cast = Trees.all(tree)
-                .filter(node -> Trees.isOfClass(node, "CAST"))
+                .filter(node -> Trees.isOfClass(node, "CAST")
+                        && !node.path("type_expr")
+                                .path("type_name")
+                                .asText()
+                                .matches("(?i)n?varchar|text|string|(bp)?char"))
                 .map(node -> node.path("child"))
                 .collect(Collectors.toSet());
         String key = Trees.key(column);
         return Trees.all(tree)
                 .anyMatch(node -> Trees.is(node, "ARRAY_EXTRACT")
                         ? namesIn(node.path("children").path(0)).contains(key)
-                        : namesIn(node).contains(key)
-                                && !namesIn(node).getLast().equals(key)
-                                && !cast.contains(node));
+                        : OF_LISTS.matcher(node.path("function_name").asText()).matches()
+                                ? namesIn(node.at("/arguments/0/expression")).contains(key)
+                                : namesIn(node).contains(key)
+                                        && !namesIn(node).getLast().equals(key)
+                                        && !cast.contains(node));
     }
 
     private static List<String> namesIn(JsonNode expression) {

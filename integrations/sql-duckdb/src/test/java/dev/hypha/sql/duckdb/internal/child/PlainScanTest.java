@@ -41,8 +41,7 @@ class PlainScanTest {
                     CleanRows clean = new CleanRows(folder.resolve("clean"))) {
                 Optional<FileContent> scanned = TextFileReader.scan(
                                 new TextFile(file, table.options(), declared), file, extract)
-                        .filter(found -> found.columns().stream()
-                                .allMatch(each -> each.converts(declared.getOrDefault(each.lowerName(), each.type()))));
+                        .filter(found -> found.columns().stream().allMatch(FileColumn::fitsDeclared));
                 if (scanned.isPresent()) {
                     plain++;
                     FileContent read = TextFileReader.copy(new TextFile(file, table.options(), declared), clean);
@@ -79,16 +78,9 @@ class PlainScanTest {
 
     /// What can reach a result.
     private static String visible(FileContent content) {
-        return content.losses() + " " + content.notes()
+        return content.losses() + " " + content.notes() + content.choices()
                 + content.columns().stream()
-                        .map(each -> List.of(
-                                each.name(),
-                                each.type(),
-                                each.provenType(),
-                                each.oddValue(),
-                                each.doubt(),
-                                each.is(FileColumn.Kind.NUMBER) && each.decimalComma(),
-                                each.is(FileColumn.Kind.TIME) && each.lacksOffset()))
+                        .map(each -> List.of(each.facts(), each.provenType(), each.fitsSign(), each.decimalComma()))
                         .toList();
     }
 }
