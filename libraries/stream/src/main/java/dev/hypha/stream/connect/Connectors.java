@@ -29,7 +29,7 @@ public final class Connectors implements StreamExtension {
                 JSON,
                 options -> fileSource(options, JsonLines::in, LINE_OPTIONS).values(EventFormat.of(options)),
                 "csv",
-                options -> fileSource(options, Csv::in, TextFormat.OPTIONS).values(EventFormat.of(options)),
+                Connectors::csvSource,
                 "text",
                 options -> fileSource(options, TextLines::in, LINE_OPTIONS),
                 "socket",
@@ -92,6 +92,15 @@ public final class Connectors implements StreamExtension {
             case "text" -> sink.asText();
             default -> sink;
         };
+    }
+
+    private static Source<?> csvSource(Options options) {
+        FileSource<?> source = fileSource(options, Csv::in, TextFormat.OPTIONS).values(EventFormat.of(options));
+        String quotes = options.text("quotes", "");
+        if (!quotes.matches("(?i)|doubled|none")) {
+            options.problem("quotes", "is doubled or none, was '" + quotes + "'");
+        }
+        return quotes.isEmpty() ? source : source.quotes(quotes.equalsIgnoreCase("doubled"));
     }
 
     private static Source<?> socketSource(Options options) {

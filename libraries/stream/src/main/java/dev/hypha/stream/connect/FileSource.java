@@ -31,6 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class FileSource<T> implements Source<T> {
     interface Formats<T> {
         FileFormat<T> of(DataType<T> type, FileSettings settings);
+
+        default Formats<T> withQuotes(boolean encloseCells) {
+            return this;
+        }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSource.class);
@@ -89,6 +93,12 @@ public final class FileSource<T> implements Source<T> {
     /// Sets what is not to be detected, as in `TextFormat.OPEN.with("encoding", "windows-1252")`.
     public FileSource<T> format(TextFormat text) {
         return new FileSource<>(settings.with(text), formats, bucket);
+    }
+
+    /// Sets whether quotes enclose cells of CSV, or are characters like any other. By default they enclose cells, and
+    /// a cell that seems to hold whole rows gets a warning.
+    public FileSource<T> quotes(boolean encloseCells) {
+        return new FileSource<>(settings, formats.withQuotes(encloseCells), bucket);
     }
 
     /// Sets other names of fields, and how times are written.

@@ -90,7 +90,7 @@ class CsvTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a;1,5;3|a;1.250;3|the field 'price' may be a fraction or have separators of thousands",
+                "a;1.250;3|a;1,5;3|the field 'price' may be a fraction or have separators of thousands",
                 "a;1;3|a;1;1.000|the field 'count' may have a separator of thousands"
             })
     void theRowsAboveShowThatARowIsAmbiguous(String above, String row, String reason) throws IOException {
@@ -189,5 +189,38 @@ class CsvTest {
         assertEquals(3, readers.events.size());
         assertEquals(1, readers.warnings.size());
         assertHas(readers.warnings, "line 3", "for 45 or 45000");
+    }
+
+    @Test
+    void anAmbiguousColumnIsNamedOnce() throws IOException {
+        Readers<Sale> readers = read("shopName\tprice\n" + "a\t950\nb\t1.200\n".repeat(50), TextFormat.OPEN);
+
+        assertEquals(1, readers.warnings.size());
+        assertHas(readers.warnings, "line 3", "'price'", "for 1200 or 1.2");
+    }
+
+    @Test
+    void theNumbersAboveAlsoDecideAfterARecovery() throws IOException {
+        Path file = Files.writeString(folder.resolve("a"), "shopName\tprice\n" + "a\t7\n".repeat(30_000) + "a\t0,5\n");
+        Readers<Sale> readers = new Readers<>(Csv.in(folder), Sale.class, 1);
+        readers.drain().restore(1);
+        Files.writeString(file, "b\t2.400\n", StandardOpenOption.APPEND);
+
+        assertEquals(30_002, readers.drain().events.size());
+        assertEquals(2400, readers.events.getLast().price());
+    }
+
+    @Test
+    void rowsBetweenStrayQuotesAreNamedOrReadByAnOption() throws IOException {
+        String usual = "a\t1\n".repeat(20);
+        Readers<Sale> joined =
+                read("shopName\tprice\n" + usual + "\"Best of\t5\nplain\t6\n12\"\t8\n" + usual, TextFormat.OPEN);
+        assertHas(joined.warnings, "line 22", "'quotes'");
+        for (boolean encloseCells : List.of(true, false)) {
+            Readers<Sale> readers =
+                    new Readers<>(Csv.<Sale>in(folder).quotes(encloseCells).once(), Sale.class, 1).drain();
+            assertEquals(encloseCells ? 41 : 43, readers.events.size());
+            assertEquals(List.of(), readers.warnings);
+        }
     }
 }

@@ -29,8 +29,18 @@ final class ChunkRows<T> {
         String of(long offset) throws IOException;
     }
 
+    /// Prepares the decoder for a row; see [RowsAbove].
+    interface Recall {
+        void before(byte[] bytes, int from, int to) throws IOException;
+    }
+
     /// Where the rows go.
-    record Target<T>(Consumer<List<T>> events, Consumer<Broken> broken, Origins origins, Warnings warnings) {}
+    record Target<T>(
+            Consumer<List<T>> events, Consumer<Broken> broken, Origins origins, Warnings warnings, Recall recall) {
+        static <T> Target<T> none() {
+            return new Target<>(_ -> {}, _ -> {}, _ -> "a line above", new Warnings(_ -> {}, () -> 0), (_, _, _) -> {});
+        }
+    }
 
     private final Chunk<T> chunk;
     private final Head<T> head;
@@ -89,6 +99,7 @@ final class ChunkRows<T> {
     }
 
     private void decode(int end) throws IOException {
+        target.recall.before(chunk.bytes, at, end);
         Optional<T> event = Optional.empty();
         try {
             event = head.lines().decode(chunk.bytes, at, end, head.decoder());

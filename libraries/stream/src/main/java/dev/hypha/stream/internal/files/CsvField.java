@@ -85,7 +85,16 @@ record CsvField(String name, boolean isOptional, Class<?> type, Optional<Scalar>
     }
 
     Optional<String> doubt(String cell, NumberColumn numbers) {
-        return Number.class.isAssignableFrom(type) && !hasDecimals() ? numbers.doubtOfWhole(cell) : Optional.empty();
+        if (!Number.class.isAssignableFrom(type)) {
+            return Optional.empty();
+        }
+        Optional<String> ofColumn =
+                numbers.takeDoubt().map(doubt -> "shows that the column '" + name + "' is ambiguous: it " + doubt);
+        return hasDecimals() ? ofColumn : numbers.doubtOfWhole(cell).or(() -> ofColumn);
+    }
+
+    boolean needsNumbersAbove(String cell, NumberColumn numbers) {
+        return Number.class.isAssignableFrom(type) && numbers.leavesOpen(cell);
     }
 
     private boolean hasDecimals() {

@@ -12,6 +12,7 @@ import dev.hypha.text.NumberColumn;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.Separator;
 import dev.hypha.text.TextFormat;
+import dev.hypha.text.internal.JoinedRows;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +41,17 @@ public final class CsvFormat<T> implements FileFormat<T> {
     private final List<CsvField> fields;
     private final List<String> names;
     private final boolean hasHeader;
+    private final Optional<Boolean> hasQuotes;
     private final Map<Separator, RowFields> splitters = new LinkedHashMap<>();
 
     public CsvFormat(DataType<T> events, FileSettings settings) {
+        this(events, settings, Optional.empty());
+    }
+
+    /// @param hasQuotes whether quotes enclose cells, if the user has said so
+    public CsvFormat(DataType<T> events, FileSettings settings, Optional<Boolean> hasQuotes) {
         TextFormat text = settings.text();
+        this.hasQuotes = hasQuotes;
         type = events.raw();
         if (!type.isRecord()) {
             throw new IllegalArgumentException("rows of CSV are records, and the program reads " + type.getSimpleName()
@@ -60,7 +68,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
         text.separator()
                 .map(List::of)
                 .orElse(USUAL)
-                .forEach(each -> splitters.put(each, new RowFields(each, text.decimal())));
+                .forEach(each -> splitters.put(each, new RowFields(each, text.decimal(), hasQuotes.orElse(true))));
     }
 
     @Override
@@ -122,7 +130,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
         private int widest;
 
         private boolean isInDoubt;
-        private Optional<String> doubtOfNumber = Optional.empty();
+        private Optional<String> doubtOfCell = Optional.empty();
 
         Rows(Separator separator, RowFields splitter, List<String> first) {
             this.separator = separator;
@@ -138,7 +146,9 @@ public final class CsvFormat<T> implements FileFormat<T> {
                     .mapToObj(at -> "the header must have one column '" + names.get(at) + "', and has "
                             + RowFields.shown(header.toString()))
                     .findFirst();
-            usual = fault.isPresent() ? Optional.empty() : UsualRows.of(access, fields, numbers, separator, header);
+            usual = fault.isPresent()
+                    ? Optional.empty()
+                    : UsualRows.of(access, fields, numbers, separator, header, hasQuotes.orElse(true));
         }
 
         /// The larger, the better the separator fits. Blanks also divide titles, so they must leave only names.
@@ -152,7 +162,16 @@ public final class CsvFormat<T> implements FileFormat<T> {
 
         @Override
         public Optional<Separator> separator() {
-            return Optional.of(separator);
+            return hasQuotes.orElse(true) ? Optional.of(separator) : Optional.empty();
+        }
+
+        @Override
+        public boolean needsRowsAbove(byte[] row) {
+            List<String> cells = cells(splitter, row);
+            return IntStream.range(0, fields.size())
+                    .anyMatch(at -> columns.get(at).stream()
+                            .anyMatch(column -> column < cells.size()
+                                    && fields.get(at).needsNumbersAbove(cells.get(column), numbers.get(at))));
         }
 
         private boolean isOtherHeader(List<String> cells) {
@@ -186,7 +205,7 @@ public final class CsvFormat<T> implements FileFormat<T> {
             return isInDoubt
                     ? Optional.of("ends with more separators than the rows above; if one (" + separator
                             + ") belongs to a cell, the cells after it are misread, so put quotes around that cell")
-                    : doubtOfNumber;
+                    : doubtOfCell;
         }
 
         private boolean mayEndEmpty() {
@@ -223,7 +242,11 @@ public final class CsvFormat<T> implements FileFormat<T> {
             }
             isInDoubt = mayBeShifted(cells);
             widest = isInDoubt ? widest : Math.max(widest, cells.size());
-            doubtOfNumber = Optional.empty();
+            doubtOfCell =
+                    hasQuotes.isEmpty() && JoinedRows.areIn(bytes, from, from + length, separator.sign(), cells.size())
+                            ? Optional.of(JoinedRows.PROBLEM
+                                    + "; set the option 'quotes' to none if they are rows, or else to doubled")
+                            : Optional.empty();
             Object[] values = new Object[fields.size()];
             for (int at = 0; at < values.length; at++) {
                 List<Integer> column = columns.get(at);
@@ -233,8 +256,10 @@ public final class CsvFormat<T> implements FileFormat<T> {
                 }
                 String cell = isThere ? cells.get(column.getFirst()) : "";
                 values[at] = fields.get(at).read(cell, numbers.get(at));
-                if (doubtOfNumber.isEmpty()) {
-                    doubtOfNumber = fields.get(at).doubt(cell, numbers.get(at));
+            }
+            for (int at = 0; at < values.length && !isInDoubt && doubtOfCell.isEmpty(); at++) {
+                for (int column : columns.get(at)) {
+                    doubtOfCell = fields.get(at).doubt(column < cells.size() ? cells.get(column) : "", numbers.get(at));
                 }
             }
             try {

@@ -23,6 +23,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
     private final boolean endsInput;
     private final LineCounter counter = new LineCounter();
     private final ReadAhead<T> ahead;
+    private final RowsAbove<T> above;
     private final boolean isPacked;
 
     /// How many bytes probably have the rows of one read.
@@ -70,6 +71,7 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
         this.head = head;
         this.mark = start.mark().of(seen.id());
         this.problem = start.problem();
+        this.above = new RowsAbove<>(head, mark.offset());
         this.isPacked = file instanceof GzipFile;
         this.follows = follows && !isPacked;
         if (file instanceof PlainFile plain) {
@@ -319,7 +321,11 @@ final class Cursor<T> implements Source.Partition<T>, Closeable {
                 at,
                 mark.isInLongLine(),
                 new ChunkRows.Target<>(
-                        events -> events.forEach(out::emit), out::broken, offset -> origin(file, offset), warnings));
+                        events -> events.forEach(out::emit),
+                        out::broken,
+                        offset -> origin(file, offset),
+                        warnings,
+                        (text, from, end) -> above.recall(file, text, from, end)));
         read.read(until != limit ? ChunkRows.Rest.MORE : follows ? ChunkRows.Rest.OPEN : ChunkRows.Rest.NONE);
         chunkLength = read.nextLength(chunkLength);
         mark = mark.after(head.hash(), bytes, at, read.at, read.isInLongLine);

@@ -37,6 +37,11 @@ public interface LineDecoder<T> {
         return Optional.empty();
     }
 
+    /// Whether the meaning of a row depends on rows above it, and those that it has decoded do not decide.
+    default boolean needsRowsAbove(byte[] row) {
+        return false;
+    }
+
     /// Whether a line is known to be whole although it has no line end.
     default boolean isWhole(byte[] line) {
         return false;

@@ -78,6 +78,7 @@ final class ObjectDecoder<T> {
         }
         mark = mark.isOf(object) && mark.offset() > 0 ? mark : start(text, head);
         LineCounter counter = new LineCounter();
+        RowsAbove<T> above = new RowsAbove<>(head, mark.offset());
         for (int length = 1 << 16; !mark.isRead(); ) {
             long until = mark.offset() + length;
             Chunk<T> chunk = new Chunk<>(text, head, mark.offset(), until, until);
@@ -93,7 +94,8 @@ final class ObjectDecoder<T> {
                             events::addAll,
                             broken::add,
                             offset -> "line " + counter.lineAt(offset, forLineNumbers, head.lines()) + " of " + name(),
-                            shared.warnings));
+                            shared.warnings,
+                            (bytes, begin, end) -> above.recall(forLineNumbers, bytes, begin, end)));
             rows.read(isLast ? ChunkRows.Rest.NONE : ChunkRows.Rest.MORE);
             length = rows.nextLength(Math.min(2 * length, 2 * Lines.LENGTH_MAX));
             mark = mark.at(

@@ -9,6 +9,7 @@ import dev.hypha.stream.internal.files.values.Shortcuts;
 import dev.hypha.stream.internal.files.values.Words;
 import dev.hypha.text.NumberColumn;
 import dev.hypha.text.Separator;
+import dev.hypha.text.internal.JoinedRows;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,6 +34,7 @@ final class UsualRows {
     private final ShortTexts texts = new ShortTexts();
     private final NumberColumn[] numbers;
     private final char separator;
+    private final boolean hasQuotes;
     private final byte[][] header;
 
     /// For each column, the field that it fills.
@@ -50,7 +52,9 @@ final class UsualRows {
             List<NumberColumn> numbers,
             char separator,
             List<String> header,
-            int[] fieldOfColumn) {
+            int[] fieldOfColumn,
+            boolean hasQuotes) {
+        this.hasQuotes = hasQuotes;
         this.access = access;
         this.fields = fields.toArray(CsvField[]::new);
         this.types = access.fields().stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -79,7 +83,8 @@ final class UsualRows {
             List<CsvField> fields,
             List<NumberColumn> numbers,
             Separator separator,
-            List<String> header) {
+            List<String> header,
+            boolean hasQuotes) {
         int[] fieldOfColumn = new int[header.size()];
         Arrays.fill(fieldOfColumn, NONE);
         for (int field = 0; field < fields.size(); field++) {
@@ -92,7 +97,8 @@ final class UsualRows {
         }
         return separator.equals(Separator.BLANKS) || IntStream.of(fieldOfColumn).allMatch(field -> field == NONE)
                 ? Optional.empty()
-                : Optional.of(new UsualRows(access, fields, numbers, separator.sign(), header, fieldOfColumn));
+                : Optional.of(
+                        new UsualRows(access, fields, numbers, separator.sign(), header, fieldOfColumn, hasQuotes));
     }
 
     /// See [LineDecoder#decodeUsual].
@@ -111,6 +117,7 @@ final class UsualRows {
     /// Returns where the next row begins, or [#NONE].
     private int readRow(byte[] bytes, int from, int to, List<Object> events) {
         @Nullable Object[] values = absent.clone();
+        boolean hasLinesWithin = false;
         int at = from;
         for (int column = 0; column < fieldOfColumn.length; column++) {
             int digits = isWhole[column] && at < to ? Words.leadingDigits(Words.at(bytes, at)) : 0;
@@ -128,10 +135,14 @@ final class UsualRows {
             int quote = 0;
             boolean isPlain = end < to && (bytes[end] == separator || isLineEnd(bytes[end]));
             if (!isPlain) {
-                quote = at < to && bytes[at] == '"' ? 1 : 0;
+                quote = hasQuotes && at < to && bytes[at] == '"' ? 1 : 0;
                 end = quote == 1
-                        ? Words.indexOf(bytes, at + 1, to, '"', '"', '"')
+                        ? Words.indexOf(bytes, at + 1, to, '"', '\n', '\r')
                         : Words.indexOf(bytes, at, to, separator, '\n', '\r');
+                if (quote == 1 && end < to && bytes[end] != '"') {
+                    hasLinesWithin = true;
+                    end = Words.indexOf(bytes, end, to, '"', '"', '"');
+                }
                 if (end + quote >= to || !isValid(bytes, at + quote, end)) {
                     return NONE;
                 }
@@ -152,6 +163,9 @@ final class UsualRows {
                 values[field] = value;
             }
             at = end + quote + 1;
+        }
+        if (hasLinesWithin && JoinedRows.areIn(bytes, from, at, separator, fieldOfColumn.length)) {
+            return NONE;
         }
         @Nullable Object event = access.createOrNull(values);
         if (event == null) {
