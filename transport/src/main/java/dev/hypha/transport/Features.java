@@ -57,6 +57,9 @@ public final class Features {
     /// A SPAWN frame may contain a time limit, and an OUTCOME may say that it was exceeded.
     public static final long TIME_LIMITS = 1 << 17;
 
+    /// The workers of a graph job can compare what they have loaded.
+    public static final long GRAPH_FINGERPRINTS = 1 << 18;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
@@ -75,7 +78,8 @@ public final class Features {
             | VOTES
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
-            | EDGE_EXCHANGE;
+            | EDGE_EXCHANGE
+            | GRAPH_FINGERPRINTS;
 
     private Features() {}
 }

@@ -51,6 +51,9 @@ final class ClusterPool implements WorkerPool {
     /// Ends the name of an execution whose workers can all exchange edges. Released nodes read no other new field.
     static final String READS_TOGETHER = "t";
 
+    /// Ends it if they can also compare their fingerprints.
+    static final String COMPARES = "f" + READS_TOGETHER;
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /// The time after which the log reports what the job waits for.
@@ -115,16 +118,13 @@ final class ClusterPool implements WorkerPool {
         }
         List<NodeId> nodes = awaitSlots(execution);
         List<Integer> owners = Assignment.among(nodes.size(), plan.owners());
-        var peers = NodeBridge.of(task.runtime()).peers();
-        boolean readTogether = nodes.stream()
-                .allMatch(node -> node.equals(task.node())
-                        || Optional.ofNullable(peers.get(node))
-                                .filter(peer -> (peer.features() & Features.EDGE_EXCHANGE) != 0)
-                                .isPresent());
+        String abilities = allHave(nodes, Features.GRAPH_FINGERPRINTS)
+                ? COMPARES
+                : allHave(nodes, Features.EDGE_EXCHANGE) ? READS_TOGETHER : "";
         for (int worker = 0; worker < nodes.size(); worker++) {
             WorkerStart start = new WorkerStart(
                     master.id().job(),
-                    run + "-" + execution + (readTogether ? READS_TOGETHER : ""),
+                    run + "-" + execution + abilities,
                     worker,
                     owners,
                     nodes,
@@ -134,6 +134,15 @@ final class ClusterPool implements WorkerPool {
         }
         remotes.forEach(Remote::start);
         return nodes.size();
+    }
+
+    private boolean allHave(List<NodeId> nodes, long feature) {
+        var peers = NodeBridge.of(task.runtime()).peers();
+        return nodes.stream()
+                .allMatch(node -> node.equals(task.node())
+                        || Optional.ofNullable(peers.get(node))
+                                .filter(peer -> (peer.features() & feature) != 0)
+                                .isPresent());
     }
 
     /// Waits for slots: without limit while other jobs use them, but only for a short time if there are none at

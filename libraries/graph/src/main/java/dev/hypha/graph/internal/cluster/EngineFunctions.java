@@ -25,7 +25,9 @@ import dev.hypha.graph.WorkerStart;
 import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
+import dev.hypha.graph.internal.edges.SameGraph;
 import dev.hypha.graph.internal.edges.SourceWarnings;
+import dev.hypha.graph.internal.edges.Topology;
 import dev.hypha.graph.internal.edges.TopologyLoader;
 import dev.hypha.graph.internal.engine.Driver;
 import dev.hypha.graph.internal.engine.DriverEvent;
@@ -219,13 +221,19 @@ public final class EngineFunctions {
                 source,
                 access().program(spec),
                 access().sink(spec),
-                (assignment, needs, space, links) -> TopologyLoader.load(
-                        source,
-                        partitioner,
-                        assignment,
-                        needs,
-                        space,
-                        Optional.of(links).filter(_ -> start.run().endsWith(ClusterPool.READS_TOGETHER))),
+                (assignment, needs, space, links) -> {
+                    Topology part = TopologyLoader.load(
+                            source,
+                            partitioner,
+                            assignment,
+                            needs,
+                            space,
+                            Optional.of(links).filter(_ -> start.run().endsWith(ClusterPool.READS_TOGETHER)));
+                    if (start.run().endsWith(ClusterPool.COMPARES)) {
+                        SameGraph.require(source, part.fingerprint(), links, assignment, start.nodes());
+                    }
+                    return part;
+                },
                 worker -> EdgeSpace.open(spec.state(), task.node().name(), start));
     }
 

@@ -64,8 +64,7 @@ final class EdgeExchange implements Closeable {
         Path file = reader.source().edges();
         long changed = changeTime(file);
         if (!allHave(fileBytes) || !(allHave(changed) || allHave(checksum(file)))) {
-            LOG.warn(
-                    "{} differs between the workers' nodes, so the result may be wrong; give each the same file", file);
+            LOG.warn("{} differs between the workers' nodes, so each reads all of it; give each the same file", file);
             return false;
         }
         return (read(true) || (allSay(share.isUsable()) && read(false)))

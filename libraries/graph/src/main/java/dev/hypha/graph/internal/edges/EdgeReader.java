@@ -12,7 +12,7 @@ import dev.hypha.text.Separator;
 import dev.hypha.text.TextException;
 import dev.hypha.text.TextFormat;
 import dev.hypha.text.TextRows;
-import dev.hypha.text.internal.DecimalSign;
+import dev.hypha.text.internal.JoinedRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,21 +192,19 @@ public record EdgeReader(TextEdges source) {
             }
             int weight = EdgeColumns.of(rows, source.format().columns(), source.weighted())
                     .weight();
-            DecimalSign weights = new DecimalSign();
+            long joined = 0;
             for (int row = 0; row < DOUBTED_ROWS && rows.next(); row++) {
-                if (weight != EdgeColumns.NONE && weights.proven().isEmpty()) {
-                    weights.add(rows.text(weight));
+                joined = joined == 0 && rows.joinsRows() ? rows.line() : joined;
+                if (weight != EdgeColumns.NONE && !rows.isEmpty(weight)) {
+                    var _ = rows.number(weight);
                 }
             }
-            weights.decide(
-                            source.format().text().decimal(),
-                            false,
-                            Optional.empty(),
-                            rows.separator().sign())
-                    .doubt()
-                    .ifPresent(doubt -> doubts.add("in column " + (weight + 1) + " " + doubt));
+            rows.doubtOfNumbers().ifPresent(doubt -> doubts.add("in column " + (weight + 1) + " " + doubt));
+            if (joined > 0) {
+                doubts.add("in line " + joined + " " + JoinedRows.PROBLEM + "; if they are edges, remove the quotes");
+            }
             if (rows.numberedComment() > 0) {
-                doubts.add("has lines that begin with # and a digit, such as line " + rows.numberedComment()
+                doubts.add("has lines that begin with # or % and look like rows, such as line " + rows.numberedComment()
                         + ", which are left out as comments; if they are rows, put their first cell in quotes");
             }
         }

@@ -1,14 +1,19 @@
 package dev.hypha.graph.internal.engine;
 
+import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hypha.NodeId;
 import dev.hypha.graph.EdgeListSource;
+import dev.hypha.graph.GraphException;
 import dev.hypha.graph.Partitioner;
 import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.graph.internal.Links;
 import dev.hypha.graph.internal.edges.Assignment;
 import dev.hypha.graph.internal.edges.EdgeSpace;
 import dev.hypha.graph.internal.edges.Needs;
+import dev.hypha.graph.internal.edges.SameGraph;
 import dev.hypha.graph.internal.edges.SourceFingerprint;
 import dev.hypha.graph.internal.edges.TopologyLoader;
 import java.nio.file.Files;
@@ -17,6 +22,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +47,29 @@ class SharedReadingTest {
         SourceFingerprint alone = load(first, 0, Optional.empty());
         assertEquals(alone, load(first, 0, Optional.of(links.getFirst())));
         assertEquals(alone, other.get());
+    }
+
+    @Test
+    void copiesWithOtherEdgesAreRefusedByBoth(@TempDir Path folder) throws Exception {
+        List<Path> copies = List.of(
+                Files.writeString(folder.resolve("first"), EDGES),
+                Files.writeString(folder.resolve("second"), EDGES + "5 6\n"));
+        List<Links> links = MemoryLinks.between(2);
+        IntFunction<String> refusal = worker -> assertThrows(
+                        GraphException.class,
+                        () -> SameGraph.require(
+                                EdgeListSource.of(copies.get(worker)),
+                                load(copies.get(worker), worker, Optional.of(links.get(worker))),
+                                links.get(worker),
+                                new Assignment(2, worker, List.of(0, 1)),
+                                List.of(new NodeId("east"), new NodeId("west"))))
+                .getMessage();
+        FutureTask<String> other = new FutureTask<>(() -> refusal.apply(1));
+        Thread.startVirtualThread(other);
+
+        for (String each : List.of(refusal.apply(0), other.get())) {
+            assertHas(each, "east and west", "4 and 5 edges");
+        }
     }
 
     private static SourceFingerprint load(Path file, int worker, Optional<Links> links) {
