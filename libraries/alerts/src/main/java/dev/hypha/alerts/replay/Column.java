@@ -2,7 +2,6 @@ package dev.hypha.alerts.replay;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// The cells of one column of a file, for the rows that have data.
 ///
@@ -41,9 +40,7 @@ record Column(Path file, char separator, int number, String name, List<String> c
                 separator,
                 number,
                 name,
-                IntStream.range(0, cells.size())
-                        .mapToObj(i -> (cells.get(i) + " " + other.cells.get(i)).strip())
-                        .toList(),
+                Cells.computed(cells.size(), i -> (cells.get(i) + " " + other.cells.get(i)).strip()),
                 lines);
     }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
 /// @param zone that of times without one
 /// @param dayFirst whether `01/02/2026` is in February; empty to find out from the file
 /// @param timeColumn its name, or its number from 1; empty to find it
-/// @param series the name or number of the only column to read, or the name of a series; empty for all
+/// @param series the name or number of the only column to read or of one that names series, or the name of a series;
+///     empty for all
 public record ReadOptions(
         TextFormat text,
         ZoneId zone,

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 public record SeriesFile(List<Series> series, List<String> notes) {
     private static final Pattern TIME_NAME =
             Pattern.compile("(?i)_?(time ?_?stamp|time|date ?_?time|date|ts|ds|epoch|unix)\\b.*");
-    private static final double REPEATED = 1.2;
+
     private static final Pattern NUMBER = Pattern.compile("[-+(]?\\p{Sc}?\\d++(?![-:/])");
     private static final Pattern CLOCK = Pattern.compile("\\d{1,2}:\\d\\d.*");
 
@@ -35,7 +35,12 @@ public record SeriesFile(List<Series> series, List<String> notes) {
     /// @throws ReplayException if it cannot be read, or has no times or no numbers
     public static SeriesFile read(Path file, ReadOptions options) {
         try {
-            return of(file, new ArrayList<>(Columns.read(file, options.text())), options);
+            List<String> notes = new ArrayList<>();
+            return of(file, new ArrayList<>(Columns.read(file, options.text(), notes::add)), options, notes);
+        } catch (OutOfMemoryError e) { // all that was read is garbage by now
+            throw new ReplayException(
+                    file + " does not fit a heap of " + Runtime.getRuntime().maxMemory() / 1_000_000
+                            + " MB; export fewer series or days, or raise -Xmx in JDK_JAVA_OPTIONS");
         } catch (TextException e) {
             throw new ReplayException(e.problem());
         } catch (IOException e) {
@@ -43,42 +48,39 @@ public record SeriesFile(List<Series> series, List<String> notes) {
         }
     }
 
-    private static SeriesFile of(Path file, List<Column> columns, ReadOptions options) {
+    private static SeriesFile of(Path file, List<Column> columns, ReadOptions options, List<String> notes) {
         if (columns.size() < 2) {
             throw new ReplayException(
                     file + " has no rows with a time and a value, such as '2026-03-01 14:30:00,41.5'");
         }
-        List<String> notes = new ArrayList<>();
         List<Instant> times = TimeColumn.read(takeTimes(file, columns, options), options, notes::add);
         List<Series> all = new ArrayList<>();
-        List<Column> labels = labels(columns, times);
-        Optional<Column> names = labels.stream().reduce(Column::joinedWith);
-        boolean isChosen = options.series()
-                .filter(typed -> columns.stream().anyMatch(it -> it.isCalled(typed)))
-                .isPresent();
-        List<Column> chosen =
-                isChosen ? List.of(called(file, columns, options.series().orElseThrow())) : values(columns);
+        Labels labels = new Labels(columns, times);
+        Optional<Column> named = options.series()
+                .flatMap(typed ->
+                        columns.stream().filter(it -> it.isCalled(typed)).findFirst());
+        List<Column> usual = values(columns);
+        Optional<Column> label = named.filter(it -> !usual.contains(it) && labels.mayName(it));
+        label.ifPresent(labels::add);
+        Optional<String> only = options.series().filter(_ -> named.isEmpty());
+        only.ifPresent(labels::addFor);
+        boolean isChosen = named.isPresent() && label.isEmpty();
+        List<Column> chosen = isChosen ? List.of(named.get()) : usual;
         columns.stream()
-                .filter(it -> !isChosen && !chosen.contains(it) && !labels.contains(it) && !countsRows(it))
+                .filter(it -> !isChosen && !chosen.contains(it) && !labels.has(it) && !countsRows(it))
                 .filter(it -> it.cells().stream()
                         .limit(100)
                         .anyMatch(cell -> NUMBER.matcher(cell).lookingAt()))
                 .forEach(it -> notes.add(it.label() + " is left out; --series reads it, or says why it cannot"));
-        if (points(times, names) * REPEATED < times.size()) {
-            notes.add(
-                    "many rows of a series have the same time; if a column tells them apart, save each series in a file of its own");
-        }
+        labels.noteDoubts(notes::add);
         for (Column column : chosen) {
-            all.addAll(split(column, chosen.size() > 1, names, times, options, notes));
+            all.addAll(split(column, chosen.size() > 1, labels.names(), times, options, notes));
         }
         if (all.isEmpty()) {
             throw new ReplayException(file + " has no numbers beside its times; see --series and --separator");
         }
         List<Series> wanted = all.stream()
-                .filter(it -> isChosen
-                        || options.series()
-                                .filter(typed -> !typed.equals(it.name()))
-                                .isEmpty())
+                .filter(it -> only.map(it.name()::equals).orElse(true))
                 .toList();
         if (wanted.isEmpty()) {
             throw new ReplayException(
@@ -138,31 +140,6 @@ public record SeriesFile(List<Series> series, List<String> notes) {
         return column.number() == 1
                 && IntStream.range(0, column.cells().size())
                         .allMatch(i -> column.cells().get(i).equals(Integer.toString(first + i)));
-    }
-
-    /// The columns of words that tell apart rows of the same time, if many times are repeated.
-    private static List<Column> labels(List<Column> columns, List<Instant> times) {
-        List<Column> labels = new ArrayList<>();
-        for (Column each : columns.stream()
-                .filter(it -> !ValueColumn.hasNumbers(it) || it.name().equals(JsonColumns.LABEL))
-                .toList()) {
-            Optional<Column> before = labels.stream().reduce(Column::joinedWith);
-            if (each.name().equals(JsonColumns.LABEL)
-                    || points(times, before.map(each::joinedWith).or(() -> Optional.of(each)))
-                            > REPEATED * points(times, before)) {
-                labels.add(each);
-            }
-        }
-        return labels;
-    }
-
-    /// How many rows differ in their time or their name.
-    private static int points(List<Instant> times, Optional<Column> names) {
-        return (int) IntStream.range(0, times.size())
-                .mapToObj(i -> Map.entry(
-                        times.get(i), names.map(it -> it.cells().get(i)).orElse("")))
-                .distinct()
-                .count();
     }
 
     private static List<Series> split(

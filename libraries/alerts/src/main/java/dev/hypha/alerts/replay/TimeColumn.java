@@ -44,13 +44,15 @@ final class TimeColumn {
 
     /// Numbers, whose unit follows from their size.
     private List<Instant> counted() {
-        List<BigDecimal> numbers = new ArrayList<>();
-        for (String cell : column.cells()) {
+        for (int row = 0; row < column.cells().size(); row++) {
+            String cell = column.cells().get(row);
             if (!isNumber(cell) || Double.parseDouble(cell.replace(',', '.')) > 1e19) {
-                throw column.refuse(numbers.size(), "is no time like the '" + column.example() + "' above it");
+                throw column.refuse(row, "is no time like the '" + column.example() + "' above it");
             }
-            numbers.add(new BigDecimal(cell.replace(',', '.')));
         }
+        List<BigDecimal> numbers = Cells.computed(
+                column.cells().size(),
+                row -> new BigDecimal(column.cells().get(row).replace(',', '.')));
         double least = Collections.min(numbers).doubleValue();
         double most = Collections.max(numbers).doubleValue();
         if (least >= 25_000 && most < 70_000) {
@@ -80,8 +82,14 @@ final class TimeColumn {
 
     private List<Instant> written() {
         List<WrittenTime> times = new ArrayList<>();
+        String above = "";
         for (String cell : column.cells()) {
-            times.add(WrittenTime.parse(cell).orElseThrow(() -> column.refuse(times.size(), FORMS)));
+            // The rows of many series share each time.
+            times.add(
+                    !times.isEmpty() && cell.equals(above)
+                            ? times.getLast()
+                            : WrittenTime.parse(cell).orElseThrow(() -> column.refuse(times.size(), FORMS)));
+            above = cell;
         }
         boolean dayFirst = options.dayFirst().orElseGet(() -> isDayFirst(times));
         return resolve(times, dayFirst);

@@ -3,18 +3,16 @@ package dev.hypha.alerts.replay;
 import dev.hypha.text.internal.DecimalSign;
 import dev.hypha.text.internal.MissingValues;
 import dev.hypha.text.internal.WrittenNumber;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Reads a column of numbers as dashboards and spreadsheets show them: with units, groups of digits and holes.
 final class ValueColumn {
@@ -55,6 +53,12 @@ final class ValueColumn {
                 > 0;
     }
 
+    /// Whether a column has values, and none of them is a number.
+    static boolean hasOnlyWords(Column column) {
+        return !column.cells().stream().allMatch(ValueColumn::isMissing)
+                && column.cells().stream().noneMatch(CELL.asMatchPredicate());
+    }
+
     /// The values, with NaN where a cell has none.
     static double[] read(Column column, Optional<Character> decimal, Consumer<String> notes) {
         List<String> cells = column.cells();
@@ -76,34 +80,36 @@ final class ValueColumn {
     }
 
     private static double[] formatted(Column column, char sign) {
-        Map<Integer, Matcher> rows = new LinkedHashMap<>();
+        Set<String> units = new HashSet<>();
+        boolean hasCurrency = false;
         for (int row = 0; row < column.cells().size(); row++) {
             Matcher cell = CELL.matcher(column.cells().get(row));
             if (cell.matches()) {
-                rows.put(row, cell);
+                units.add(unit(cell));
+                hasCurrency |= cell.group().chars().anyMatch(it -> Character.getType(it) == Character.CURRENCY_SYMBOL);
             } else if (!isMissing(column.cells().get(row))) {
                 throw column.refuse(row, "is no number; correct it, or leave the cell empty");
             }
         }
-        UnitFactors factors = new UnitFactors(
-                rows.values().stream().map(ValueColumn::unit).collect(Collectors.toSet()),
-                rows.values().stream()
-                        .anyMatch(cell -> cell.group()
-                                .chars()
-                                .anyMatch(it -> Character.getType(it) == Character.CURRENCY_SYMBOL)));
-        double[] values = new double[column.cells().size()];
-        Arrays.fill(values, Double.NaN);
-        rows.forEach((row, cell) -> {
-            double factor = factors.of(unit(cell))
-                    .orElseThrow(() ->
-                            column.refuse(row, "has another unit than other rows; export the data without formatting"));
-            String digits = WrittenNumber.read(cell.group(2), sign)
-                    .orElseThrow(() ->
-                            column.refuse(row, "is no number with '" + sign + "' before its decimals; see --decimal"));
-            double size = Double.parseDouble(digits + Objects.requireNonNullElse(cell.group(3), "")) * factor;
-            values[row] = cell.group(1).isEmpty() || cell.group(1).equals("+") ? size : -size;
-        });
-        return values;
+        UnitFactors factors = new UnitFactors(units, hasCurrency);
+        return IntStream.range(0, column.cells().size())
+                .mapToDouble(row -> valueOf(column, row, sign, factors))
+                .toArray();
+    }
+
+    private static double valueOf(Column column, int row, char sign, UnitFactors factors) {
+        Matcher cell = CELL.matcher(column.cells().get(row));
+        if (!cell.matches()) {
+            return Double.NaN;
+        }
+        double factor = factors.of(unit(cell))
+                .orElseThrow(() ->
+                        column.refuse(row, "has another unit than other rows; export the data without formatting"));
+        String digits = WrittenNumber.read(cell.group(2), sign)
+                .orElseThrow(() ->
+                        column.refuse(row, "is no number with '" + sign + "' before its decimals; see --decimal"));
+        double size = Double.parseDouble(digits + Objects.requireNonNullElse(cell.group(3), "")) * factor;
+        return cell.group(1).isEmpty() || cell.group(1).equals("+") ? size : -size;
     }
 
     private static String unit(Matcher cell) {
@@ -113,10 +119,14 @@ final class ValueColumn {
     private static char decimalSign(Column column, Consumer<String> notes) {
         DecimalSign sign = new DecimalSign();
         column.cells().stream()
-                .takeWhile(_ -> sign.proven().isEmpty())
+                .filter(it -> sign.allows(',') || it.contains(","))
                 .map(CELL::matcher)
                 .filter(Matcher::matches)
-                .forEach(cell -> sign.add(cell.group(2)));
+                .map(cell -> cell.group(2))
+                // A number with the other sign is refused later, with its line.
+                .filter(number ->
+                        sign.proven().map(it -> WrittenNumber.fits(number, it)).orElse(true))
+                .forEach(sign::add);
         DecimalSign.Reading reading = sign.decide(Optional.empty(), false, Optional.empty(), column.separator());
         Optional<String> doubt =
                 reading.doubt().map(text -> column.label() + " " + text.replace("the option 'decimal'", "--decimal"));

@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,7 @@ class SeriesFileTest {
  t,a,b↵T1,900 req/s,1.5K req/s↵T2,1.25K req/s,2K req/s | a [900.0, 1250.0]; b [1500.0, 2000.0]
  t,a,b↵T1,$900M,900 B↵T2,$1.5B,1.5 MB | a [9.0E8, 1.5E9]; b [900.0, 1500000.0]
  t,a,b↵T1,900 W,1 KiB↵T2,1.5 kW,1 MiB | a [900.0, 1500.0]; b [1024.0, 1048576.0]
+ {"status":"success","data":{"resultType":"matrix","result":[{"metric":{"__name__":"up","job":"a"},"values":[[1773502200.781,"1"],[1773502260,"0.125"]]},{"metric":{},"values":[[1773502200,"7"]]}]}} | up{job="a"} [1.0, 0.125]; {} [7.0]
  {"Label": "CPU", "Datapoints": [{"Timestamp": "T2", "Average": 2.5, "Unit": "Percent"}, {"Timestamp": "T1", "Average": 1}]} | Average [1.0, 2.5]
  {"MetricDataResults": [{"Id": "m", "Label": "5xx", "Timestamps": ["T1"], "Values": [3]}, {"Id": "n", "Label": "4xx", "Timestamps": ["T2"], "Values": [4]}]} | 5xx [3.0]; 4xx [4.0]
  """)
@@ -191,5 +193,26 @@ class SeriesFileTest {
                                         .toList())
                         .collect(Collectors.joining("; ")));
         assertEquals(List.of(), file.notes());
+    }
+
+    @Test
+    void hostsThatReportInTurnAreNamedAndCanBeToldApart() throws IOException {
+        String text = "time,host,value\n"
+                + IntStream.range(0, 600)
+                        .mapToObj(row -> (1773502200 + row) + (row % 2 == 0 ? ",a," : ",b,") + row + "\n")
+                        .collect(Collectors.joining());
+
+        assertEquals(
+                List.of(
+                        "host is ignored, so the rows of its 2 values are mixed; --series host gives each a series of its own"),
+                read(text).notes());
+        SeriesFile split = read(text, in("Z", Optional.empty(), Optional.of("host")));
+        assertEquals(
+                List.of("a", "b"), split.series().stream().map(Series::name).toList());
+        assertEquals(List.of(), split.notes());
+        assertEquals(599, split.series().getLast().samples().getLast().value());
+        assertEquals(
+                split.series().subList(1, 2),
+                read(text, in("Z", Optional.empty(), Optional.of("b"))).series());
     }
 }
