@@ -1,0 +1,156 @@
+package dev.hypha.storage.s3.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/// A random table with the columns `id`, `a`, `b`, `c` and `pad`, which can be stored in many ways.
+///
+/// @param separator empty for JSON Lines
+/// @param rows their cells as they are written, without `pad`
+record UntidyTable(String separator, boolean hasHeader, List<List<String>> rows, String declared, String options) {
+    private static final List<String> NAMES = List.of("id", "a", "b", "c", "pad");
+
+    /// From this size on, DuckDB reads a plain file itself.
+    private static final int LARGE_BYTES = 1 << 18;
+
+    private static final List<String> CELLS = List.of(
+            "7~-12~0~",
+            "1.5~-0.25~3~1.125",
+            "0,5~1,125~4",
+            "950~12.000",
+            "950~1,200",
+            "1.200,50~2.400~950",
+            "1,200.50~2,400~950",
+            "1.200.000~2.400",
+            "10.2026~11.2026",
+            "05~99~100",
+            "0870~1234",
+            "+5~-2~3",
+            "+4930123456~+1.5",
+            "-~9~100",
+            "NA~5~7.5",
+            "1352171357891584011~1352171357891584022~17.0~NaN",
+            "99999999999999999999~1",
+            "1e+05~3~2147483648",
+            "true~FALSE~",
+            "2026-01-31~2024-02-29~2026-03-01 10:00:00~2026-03-01T10:00:00Z",
+            "31.01.2026~9/30/2026 9:05~(3.25)~€5",
+            "Meier, Anna~Kurz, Ben",
+            "Ann Lee~tea~Jö 😀~a|b~12\"~two\nlines");
+    private static final List<String> VALUES = List.of(
+            "7~-12~null",
+            "19.90~1.125~3~1e2",
+            "1352171357891584011~17.0",
+            "9~\"25\"",
+            "true~false~null",
+            "\"0870\"~\"\"~\"12\"",
+            "\"2026-01-31\"~\"2026-03-01 10:00:00\"",
+            "\"31\\/01\\/2026\"~\"\\u20ac5\"~\"NA\"",
+            "\"tea\"~\"J\\u00f6\"~\"-\"",
+            "[19.90]~{\"ms\": 9}");
+    private static final List<String> TYPES =
+            List.of("integer", "bigint", "double", "decimal(12,3)", "varchar", "date");
+    private static final List<String> OPTIONS =
+            List.of("null=NA|-", "decimal=comma", "decimal=point", "plus=number", "plus=text", "broken=skip");
+
+    static UntidyTable of(SplittableRandom random) {
+        String separator = pick(random, List.of(",", ";", "\t", "|", ""));
+        List<String> kinds = separator.isEmpty() ? VALUES : CELLS;
+        List<String> columns = Stream.generate(
+                        () -> pick(random, kinds) + (random.nextInt(5) == 0 ? "~" + pick(random, kinds) : ""))
+                .limit(3)
+                .toList();
+        List<List<String>> rows = new ArrayList<>();
+        for (int id = random.nextInt(10) == 0 ? 250 : random.nextInt(2, 9); id > 0; id--) {
+            rows.add(Stream.concat(
+                            Stream.of("r" + id),
+                            columns.stream().map(each -> pick(random, List.of(each.split("~", -1)))))
+                    .map(cell -> needsQuotes(cell, separator) ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                    .toList());
+        }
+        String options = random.nextInt(3) == 0 ? pick(random, OPTIONS) : "";
+        if (separator.equals("\t")
+                && random.nextInt(4) == 0
+                && rows.stream().allMatch(row -> row.get(1).matches("[-+0-9.,]*|NA"))) {
+            return new UntidyTable(
+                    separator, false, rows, "id varchar, a double, b varchar, c varchar, pad varchar", options);
+        }
+        if (!separator.isEmpty() && random.nextInt(options.equals("broken=skip") ? 1 : 30) == 0) {
+            rows.add(List.of("r0", "too short"));
+        }
+        return new UntidyTable(
+                separator, true, rows, random.nextInt(5) == 0 ? "a " + pick(random, TYPES) : "", options);
+    }
+
+    private static boolean needsQuotes(String cell, String separator) {
+        return separator.isEmpty()
+                ? cell.startsWith("r")
+                : cell.contains(separator) || cell.contains("\n") || cell.contains("\"");
+    }
+
+    private static String pick(SplittableRandom random, List<String> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /// All rows in one small file.
+    byte[] whole() {
+        return text(rows, "x", "\n");
+    }
+
+    /// The rows in another order, in up to four files, each of which may be padded and compressed.
+    List<byte[]> files(SplittableRandom random) throws IOException {
+        List<List<String>> rest = new ArrayList<>(rows);
+        Collections.shuffle(rest, random);
+        if (random.nextBoolean()) { // equal cells then share a file, which lacks the others
+            int column = random.nextInt(1, 4);
+            rest.sort(Comparator.comparing(row -> row.get(column % row.size())));
+        }
+        List<byte[]> files = new ArrayList<>();
+        while (!rest.isEmpty()) {
+            List<List<String>> some =
+                    rest.subList(0, files.size() == 3 ? rest.size() : 1 + random.nextInt(rest.size()));
+            byte[] text = text(
+                    some,
+                    "x".repeat(random.nextInt(4) == 0 ? LARGE_BYTES / some.size() : 1),
+                    pick(random, List.of("\n", "\n", "\r\n", " \n\n")));
+            files.add(random.nextInt(4) == 0 ? compressed(text) : text);
+            some.clear();
+        }
+        return files;
+    }
+
+    private byte[] text(List<List<String>> some, String pad, String lineEnd) {
+        StringBuilder text =
+                new StringBuilder(separator.isEmpty() || !hasHeader ? "" : String.join(separator, NAMES) + lineEnd);
+        for (List<String> row : some) {
+            text.append(
+                            separator.isEmpty()
+                                    ? IntStream.range(0, row.size())
+                                            .mapToObj(at -> '"' + NAMES.get(at) + "\":" + row.get(at))
+                                            .collect(Collectors.joining(",", "{", ",\"pad\":\"" + pad + "\"}"))
+                                    : String.join(separator, row) + separator + pad)
+                    .append(lineEnd);
+        }
+        return text.toString().getBytes(UTF_8);
+    }
+
+    private static byte[] compressed(byte[] text) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(text);
+        }
+        return bytes.toByteArray();
+    }
+}
