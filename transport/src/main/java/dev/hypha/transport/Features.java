@@ -58,7 +58,7 @@ public final class Features {
     public static final long TIME_LIMITS = 1 << 17;
 
     /// The workers of a graph job can compare what they have loaded.
-    public static final long GRAPH_FINGERPRINTS = 1 << 18;
+    public static final long GRAPH_FINGERPRINTS = 1 << 19;
 
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
