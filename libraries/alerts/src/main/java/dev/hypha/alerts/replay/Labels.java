@@ -99,9 +99,12 @@ final class Labels {
     /// How many rows differ in their time or their name.
     private long points(Optional<Column> names) {
         return distinct(IntStream.range(0, times.size())
-                .mapToLong(row -> times.get(row).getEpochSecond() * 1_000_000_000
-                        + times.get(row).getNano()
+                .mapToLong(row -> hashOf(times.get(row))
                         + names.map(it -> hashOf(it.cells().get(row))).orElse(0L)));
+    }
+
+    private static long hashOf(Instant time) {
+        return time.getEpochSecond() * 1_000_000_000 + time.getNano();
     }
 
     private static long hashOf(String name) {
