@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param alone the records that are still tried as a value
 /// @param inLists those that are still tried as the elements of a value
-record AgreedCodec(ForyCodec codec, Map<Class<?>, FixedRecord> alone, Map<Class<?>, FixedRecord> inLists)
+record AgreedCodec(
+        ForyCodec codec, Map<Class<?>, FixedRecord> alone, Map<Class<?>, FixedRecord> inLists, boolean peerReadsLarge)
         implements ValueCodec {
     @Override
     public void write(@Nullable Object value, WireWriter out) {
@@ -22,18 +23,21 @@ record AgreedCodec(ForyCodec codec, Map<Class<?>, FixedRecord> alone, Map<Class<
         FixedRecord form = sample == null ? null : shared.get(sample.getClass());
         if (form == null) {
             codec.write(value, out);
-        } else if (!writeFixed(form, first != null, value, new FixedWriter(codec, out))) {
+        } else if (!writeFixed(form, first != null, value, out)) {
             shared.remove(Objects.requireNonNull(sample).getClass()); // each further attempt could cost an exception
             codec.write(value, out);
         }
     }
 
-    private static boolean writeFixed(FixedRecord form, boolean isList, @Nullable Object value, FixedWriter out) {
+    private boolean writeFixed(FixedRecord form, boolean isList, @Nullable Object value, WireWriter target) {
+        FixedWriter out =
+                new FixedWriter(codec, target, peerReadsLarge ? form.large.objectsMax() : FixedForm.Budget.OBJECTS_MAX);
         try {
             out.writeByte(isList ? FixedForms.LIST_MARK : FixedForms.MARK);
             out.writeLong(form.id);
             (isList ? form.ofList() : form).write(value, out);
             if (out.written() <= FixedWriter.BYTES_MAX) {
+                form.large.count(out.budget);
                 return true;
             }
         } catch (RuntimeException e) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The catalogued records that have a fixed form. Immutable.
@@ -25,6 +26,9 @@ final class FixedForms {
     /// What a list of one such record begins with.
     static final byte LIST_MARK = (byte) 0xF2;
 
+    /// Among the ids of a node, this one says that it reads large values.
+    static final long READS_LARGE = 0;
+
     /// Far below the default of `depthMax`.
     private static final int DEPTH_MAX = 16;
 
@@ -32,6 +36,7 @@ final class FixedForms {
 
     private final CatalogueSet catalogues;
     private final WireErrors refusals;
+    private final Consumer<Class<?>> generateCode;
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<Class<?>, FixedRecord> byType = new HashMap<>();
     private final Set<Class<?>> examined = new HashSet<>();
@@ -39,7 +44,8 @@ final class FixedForms {
     private final FixedRecord[] byId;
 
     /// With other limits than the default ones there are none, because only Fory checks those.
-    FixedForms(CatalogueSet catalogues, CodecLimits limits) {
+    FixedForms(CatalogueSet catalogues, CodecLimits limits, Consumer<Class<?>> generateCode) {
+        this.generateCode = generateCode;
         this.catalogues = catalogues;
         this.refusals = new WireErrors(limits);
         if (limits.equals(CodecLimits.DEFAULTS)) {
@@ -98,7 +104,14 @@ final class FixedForms {
             definition.append(';').append(each.getName()).append(':').append(part.definition());
         }
         if (depth < DEPTH_MAX && parts.size() <= FixedHandles.COMPONENTS_MAX) {
-            byType.put(type, new FixedRecord(type, StableHash.of(definition.toString()), parts, depth + 1));
+            byType.put(
+                    type,
+                    new FixedRecord(
+                            type,
+                            StableHash.of(definition.toString()),
+                            parts,
+                            depth + 1,
+                            new LargeValues(() -> generateCode.accept(type))));
         }
     }
 
@@ -135,6 +148,9 @@ final class FixedForms {
 
     List<Long> ids() {
         List<Long> all = new ArrayList<>();
+        if (ids.length > 0) {
+            all.add(READS_LARGE);
+        }
         for (long each : ids) {
             all.add(each);
         }
@@ -162,7 +178,9 @@ final class FixedForms {
             throw WireErrors.malformed("a value has a fixed form that this node has not offered");
         }
         try {
-            Object value = (isList ? byId[place].ofList() : byId[place]).read(in, new FixedForm.Budget());
+            FixedForm.Budget budget = new FixedForm.Budget(FixedForm.Budget.LARGE_OBJECTS_MAX);
+            Object value = (isList ? byId[place].ofList() : byId[place]).read(in, budget);
+            byId[place].large.count(budget);
             if (before - in.remaining() > FixedWriter.BYTES_MAX) {
                 throw WireErrors.malformed("a value is too large for the fixed form");
             }

@@ -37,7 +37,7 @@ final class FixedHashed {
     private FixedHashed() {}
 
     private static void writeHead(Object value, int size, FixedWriter out) {
-        out.budget.take(size);
+        out.budget.takeHashed(size);
         out.writeByte(Objects.requireNonNull(KINDS.get(value.getClass()), "another kind of set or map"));
         out.writeVarInt(size);
     }
@@ -74,7 +74,7 @@ final class FixedHashed {
         public Object read(WireReader in, Budget budget) {
             byte kind = readKind(in);
             int size = in.readVarInt();
-            budget.take(size);
+            budget.takeHashed(size);
             Set<@Nullable Object> set = kind == HASHED ? new HashSet<>(size) : new LinkedHashSet<>(size);
             for (int each = 0; each < size; each++) {
                 set.add(element.read(in, budget));
@@ -108,7 +108,7 @@ final class FixedHashed {
         public Object read(WireReader in, Budget budget) {
             byte kind = readKind(in);
             int size = in.readVarInt();
-            budget.take(size);
+            budget.takeHashed(size);
             Map<@Nullable Object, @Nullable Object> map =
                     kind == HASHED ? new HashMap<>(size) : new LinkedHashMap<>(size);
             for (int each = 0; each < size; each++) {

@@ -16,6 +16,8 @@ final class FixedRecord implements FixedForm {
     /// A hash of its name, and of the names and forms of its components.
     final long id;
 
+    final LargeValues large;
+
     private final int depth;
 
     private final Class<?> type;
@@ -25,7 +27,8 @@ final class FixedRecord implements FixedForm {
     private volatile @Nullable MethodHandle writer;
     private volatile @Nullable MethodHandle reader;
 
-    FixedRecord(Class<?> type, long id, List<FixedForm> parts, int depth) {
+    FixedRecord(Class<?> type, long id, List<FixedForm> parts, int depth, LargeValues large) {
+        this.large = large;
         this.type = type;
         this.id = id;
         this.parts = List.copyOf(parts);

@@ -11,12 +11,13 @@ final class FixedWriter extends WireWriter {
     /// Saves copying a large array for the few components behind it.
     private static final int SLACK_BYTES = 256;
 
-    final FixedForm.Budget budget = new FixedForm.Budget();
+    final FixedForm.Budget budget;
     private final WireWriter target;
     private int start;
 
-    FixedWriter(ValueCodec codec, WireWriter target) {
+    FixedWriter(ValueCodec codec, WireWriter target, int objectsMax) {
         super(codec, target.buffer());
+        this.budget = new FixedForm.Budget(objectsMax);
         this.target = target;
         this.start = buffer().position();
     }

@@ -130,7 +130,7 @@ public final class ForyCodec implements ValueCodec {
     private FixedForms fixed() {
         FixedForms known = fixedForms;
         if (known == null) {
-            known = new FixedForms(catalogues, limits);
+            known = new FixedForms(catalogues, limits, this::prepare);
             fixedForms = known;
         }
         return known;
@@ -148,7 +148,8 @@ public final class ForyCodec implements ValueCodec {
     /// @param ofPeer its [#fixedForms]
     /// @return a codec that writes the fixed form where both have the same definition
     public ValueCodec agreedWith(Set<Long> ofPeer) {
-        return new AgreedCodec(this, fixed().among(ofPeer), fixed().among(ofPeer));
+        return new AgreedCodec(
+                this, fixed().among(ofPeer), fixed().among(ofPeer), ofPeer.contains(FixedForms.READS_LARGE));
     }
 
     /// Generates the code for all types of the catalogues, so that no call has to wait for it. This takes about

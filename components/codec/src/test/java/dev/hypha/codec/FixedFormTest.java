@@ -2,16 +2,19 @@ package dev.hypha.codec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
+import dev.hypha.testkit.internal.Await;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +104,7 @@ class FixedFormTest {
     @Test
     void listsArriveAsTheSameKindAsThroughFory() {
         Item item = new Item(1, null);
-        for (int size : List.of(0, 1, 3, FixedForm.Budget.OBJECTS_MAX)) {
+        for (int size : List.of(0, 1, 3, FixedForm.Budget.OBJECTS_MAX, 500)) {
             List<Item> items = Collections.nCopies(size, item);
             List<Item> nulls = Collections.nCopies(size, null);
             for (List<Item> each : List.of(
@@ -161,5 +164,38 @@ class FixedFormTest {
         byte[] bytes = Wire.bytes(agreed(codec, codec), sent);
         assertEquals(FixedForms.MARK, bytes[0]);
         assertEquals(sent, Wire.value(codec, bytes));
+    }
+
+    @Test
+    void largeValuesHaveTheFormUntilForyIsReadyOnBothSides() {
+        ForyCodec writer = codec(List.of(Item.class, Size.class));
+        ForyCodec reader = codec(List.of(Item.class, Size.class));
+        ValueCodec agreed = agreed(writer, reader);
+        List<Item> items = items(1_000);
+        assertEquals(FixedForms.LIST_MARK, Wire.bytes(agreed, items)[0]);
+        assertFalse(writer.isReadyToWrite(Item.class));
+        Await.value(
+                () -> {
+                    byte[] bytes = Wire.bytes(agreed, items);
+                    assertEquals(items, Wire.value(reader, bytes));
+                    return bytes[0];
+                },
+                first -> first != FixedForms.LIST_MARK);
+        Await.value(() -> reader.isReadyToWrite(Item.class), isReady -> isReady);
+    }
+
+    @Test
+    void aPeerThatReadsOnlySmallValuesGetsLargeOnesThroughFory() {
+        ForyCodec writer = codec(List.of(Item.class, Size.class));
+        Set<Long> ofPeer = new HashSet<>(writer.fixedForms());
+        assertTrue(ofPeer.remove(FixedForms.READS_LARGE));
+        assertEquals(FixedForms.LIST_MARK, Wire.bytes(writer.agreedWith(ofPeer), items(64))[0]);
+        assertArrayEquals(Wire.bytes(writer, items(65)), Wire.bytes(writer.agreedWith(ofPeer), items(65)));
+    }
+
+    private static List<Item> items(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(each -> new Item(each, Size.SMALL))
+                .toList();
     }
 }
