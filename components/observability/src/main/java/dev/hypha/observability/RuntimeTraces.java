@@ -29,9 +29,11 @@ import java.util.Optional;
 /// on to them, as in any application. Baggage is not sent with calls.
 public final class RuntimeTraces implements RuntimeListener, TraceSource {
     private final Tracer tracer;
+    private final boolean followsCallers;
 
-    private RuntimeTraces(Tracer tracer) {
-        this.tracer = tracer;
+    private RuntimeTraces(OpenTelemetry openTelemetry) {
+        tracer = openTelemetry.getTracer(OpenTelemetryMetrics.SCOPE);
+        followsCallers = UnsampledExecution.suits(openTelemetry);
     }
 
     /// Creates a listener that reports spans to an application's OpenTelemetry.
@@ -39,7 +41,7 @@ public final class RuntimeTraces implements RuntimeListener, TraceSource {
     /// @param openTelemetry for example `GlobalOpenTelemetry.get()`
     /// @return a listener for the builder of a runtime
     public static RuntimeTraces of(OpenTelemetry openTelemetry) {
-        return new RuntimeTraces(openTelemetry.getTracer(OpenTelemetryMetrics.SCOPE));
+        return new RuntimeTraces(openTelemetry);
     }
 
     @Override
@@ -55,6 +57,9 @@ public final class RuntimeTraces implements RuntimeListener, TraceSource {
     @Override
     public ExecutionListener callArrived(
             FunctionDescriptor<?, ?> function, TaskContext context, Optional<TraceContext> caller) {
+        if (followsCallers && caller.isPresent() && !caller.get().isSampled()) {
+            return new UnsampledExecution(caller.get());
+        }
         Context parent = caller.map(from -> Context.root().with(Span.wrap(SpanContexts.of(from))))
                 .orElse(Context.root());
         Span span = tracer.spanBuilder(function.name())

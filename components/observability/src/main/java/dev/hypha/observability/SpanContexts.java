@@ -6,12 +6,13 @@ import io.opentelemetry.api.trace.SpanId;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceId;
 import io.opentelemetry.api.trace.TraceState;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Converts the trace contexts of the runtime to those of OpenTelemetry, and back.
 final class SpanContexts {
-    private static final int HEXADECIMAL = 16;
+    private static final int DIGITS_OF_LONG = 16;
     private static final Pattern MEMBER = Pattern.compile("\\s*,\\s*");
 
     private SpanContexts() {}
@@ -23,9 +24,9 @@ final class SpanContexts {
         }
         String trace = span.getTraceId();
         return Optional.of(new TraceContext(
-                Long.parseUnsignedLong(trace, 0, HEXADECIMAL, HEXADECIMAL),
-                Long.parseUnsignedLong(trace, HEXADECIMAL, 2 * HEXADECIMAL, HEXADECIMAL),
-                Long.parseUnsignedLong(span.getSpanId(), HEXADECIMAL),
+                HexFormat.fromHexDigitsToLong(trace, 0, DIGITS_OF_LONG),
+                HexFormat.fromHexDigitsToLong(trace, DIGITS_OF_LONG, 2 * DIGITS_OF_LONG),
+                HexFormat.fromHexDigitsToLong(span.getSpanId()),
                 span.getTraceFlags().asByte(),
                 text(span.getTraceState())));
     }
@@ -54,7 +55,7 @@ final class SpanContexts {
     }
 
     /// Members that cannot be read are skipped.
-    private static TraceState state(String text) {
+    static TraceState state(String text) {
         if (text.isEmpty()) {
             return TraceState.getDefault();
         }

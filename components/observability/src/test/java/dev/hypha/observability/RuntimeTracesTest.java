@@ -13,6 +13,7 @@ import dev.hypha.Outcome;
 import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.local.LocalRuntime;
+import dev.hypha.spi.TraceContext;
 import dev.hypha.testkit.internal.Await;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
@@ -215,5 +216,20 @@ class RuntimeTracesTest {
         assertTrue(call.outcome() instanceof Outcome.Failed<?>);
         assertTrue(exporter.getFinishedSpanItems().stream()
                 .anyMatch(span -> text(span, HyphaAttributes.ERROR_TYPE).equals("cancelled")));
+    }
+
+    @Test
+    void anUnsampledTraceReachesNestedCallsAndIsRecordedOnlyByASamplerThatIgnoresParents() throws InterruptedException {
+        Span root = Span.wrap(SpanContexts.of(new TraceContext(-1, 7, 9, (byte) 0, "")));
+        assertEquals(
+                root.getSpanContext().getTraceId(),
+                within(root, TracedFunctionsCalls.traceIdVia("node-3").on(on("node-2"))));
+        assertEquals(List.of(), exporter.getFinishedSpanItems());
+        assertTrue(UnsampledExecution.suits(sdk));
+        assertTrue(UnsampledExecution.suits(sdk(Sampler.parentBased(Sampler.traceIdRatioBased(0.01)))));
+        assertFalse(UnsampledExecution.suits(sdk(Sampler.alwaysOn())));
+        assertFalse(UnsampledExecution.suits(sdk(Sampler.parentBasedBuilder(Sampler.parentBased(Sampler.alwaysOn()))
+                .setRemoteParentNotSampled(Sampler.alwaysOn())
+                .build())));
     }
 }
