@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <C> the class of the children
 public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
+    /// For children that take what is free, up to the limit of the container or machine.
+    public static final long NO_BUDGET = Long.MAX_VALUE;
+
     private static final Duration SWEEP_PERIOD = Duration.ofSeconds(1);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(20);
 
     private final Duration idleMax;
+    private final boolean hasBudget;
     private final Places<C> places;
 
     /// On a platform thread, because virtual ones wait behind functions that compute.
@@ -42,6 +46,7 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
     /// @param budgetBytes for the limits of all children together
     public ChildPool(long budgetBytes, Duration idleMax) {
         this.idleMax = idleMax;
+        this.hasBudget = budgetBytes != NO_BUDGET;
         this.places = new Places<>(budgetBytes, place -> endSoon(place, Dismissal.DISPLACED));
     }
 
@@ -57,8 +62,12 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
                 return Optional.empty();
             }
             @Nullable C child = place.child;
-            if (child == null || child.isAlive()) {
-                return Optional.of(child == null ? startIn(place) : child);
+            if (child == null) {
+                return Optional.of(startIn(place));
+            }
+            child.isIdle = false;
+            if (child.isAlive()) {
+                return Optional.of(child);
             }
             dismiss(child, Dismissal.BROKEN);
         }
@@ -97,6 +106,7 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
         try {
             requireOpen();
             C child = place.kind.start();
+            MemoryCeiling.OF_THIS_JVM.add(child, hasBudget);
             synchronized (this) { // either this thread finds the pool closed, or the one that closes finds the child
                 place.child = child;
                 if (closed) {
@@ -119,6 +129,7 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
 
     /// Keeps a child for the next borrower.
     public synchronized void giveBack(C child) {
+        child.isIdle = true;
         lentPlaceOf(child).ifPresent(place -> places.giveBack(place, System.nanoTime()));
     }
 
@@ -145,9 +156,11 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
     private Thread endSoon(Place<C> place, Dismissal why) {
         place.state = State.ENDING;
         return Thread.ofPlatform().daemon().name("hypha-child-end").start(() -> {
+            C child = Objects.requireNonNull(place.child);
             try {
-                Objects.requireNonNull(place.child).end(why);
+                child.end(why);
             } finally {
+                MemoryCeiling.OF_THIS_JVM.remove(child);
                 remove(place);
             }
         });
@@ -168,6 +181,7 @@ public final class ChildPool<C extends ChildProcess> implements AutoCloseable {
     private Duration look() {
         List<C> children = children();
         children.forEach(ChildProcess::killIfTooLarge);
+        MemoryCeiling.OF_THIS_JVM.enforce();
         long now = System.nanoTime();
         if (now - sweptNanos >= SWEEP_PERIOD.toNanos()) {
             sweptNanos = now;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// One child with its folder. Its borrower speaks to it; any thread may measure or kill it.
 public abstract class ChildProcess {
@@ -14,7 +15,10 @@ public abstract class ChildProcess {
     private volatile List<Long> programs = List.of();
     private volatile long residentBytes;
     private volatile boolean exceededMemory;
+    private volatile OptionalLong ceilingBytes = OptionalLong.empty();
     private boolean killed;
+
+    volatile boolean isIdle;
 
     /// @param folder is deleted with the child
     protected ChildProcess(Process process, Path folder, long memoryBytes) {
@@ -73,6 +77,17 @@ public abstract class ChildProcess {
             exceededMemory = true;
             kill();
         }
+    }
+
+    /// The memory of its container or machine, if it was killed because that was full.
+    public final OptionalLong ceilingBytes() {
+        return ceilingBytes;
+    }
+
+    final void killAtCeiling(long bytes) {
+        ceilingBytes = OptionalLong.of(bytes);
+        exceededMemory = true;
+        kill();
     }
 
     final void findPrograms(ProcessSessions sessions) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.core.internal.children.ChildProcess;
 import dev.hypha.core.internal.children.Dismissal;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.NativeLibraries;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.child.Budget;
@@ -86,6 +87,12 @@ final class EngineProcess extends ChildProcess {
     }
 
     private SqlException failure() throws InterruptedException {
+        if (ceilingBytes().isPresent()) {
+            return SqlException.Kind.TOO_LARGE.because(
+                    "the query was stopped at " + MemorySizes.text(residentBytes()) + " of memory, because the "
+                            + MemorySizes.text(ceilingBytes().getAsLong())
+                            + " of its container or machine were full; lower sql.memory-bytes, so that queries use the disk sooner, or sql.engines, or add memory");
+        }
         if (exceededMemory()) {
             return Budget.MEMORY.exceeded(memoryBytes());
         }

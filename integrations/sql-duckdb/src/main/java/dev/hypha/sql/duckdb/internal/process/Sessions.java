@@ -25,7 +25,7 @@ public final class Sessions implements AutoCloseable {
     private final Supplier<Path> folder;
 
     /// `sql.engines` bounds the children, and so their memory.
-    private final ChildPool<EngineProcess> pool = new ChildPool<>(Long.MAX_VALUE, Duration.ofMinutes(5));
+    private final ChildPool<EngineProcess> pool = new ChildPool<>(ChildPool.NO_BUDGET, Duration.ofMinutes(5));
 
     private final EngineKind kind = new EngineKind();
     private final LongAdder lent = new LongAdder();
