@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
+import dev.hypha.JoinScope;
 import dev.hypha.Outcome;
 import dev.hypha.TaskContext;
 import dev.hypha.annotations.DistributedFunction;
@@ -159,6 +160,21 @@ class ChildrenTest {
             }
             assertTrue(children.size() < count / 20, "starts: " + children.size());
         }
+    }
+
+    @Test
+    void aScopeThatFindsItsOwnWindowNeedsFewStartsToo() throws Exception {
+        List<Call<Long>> classes = List.of(ParserCalls.pid(), ChildrenTest_SleeperCalls.pid(), MODEL);
+        List<Integer> inputs =
+                IntStream.range(0, Trial.size(300, 3_000)).boxed().toList();
+        Set<Long> children = new HashSet<>();
+        try (Nodes nodes = withBudget(512 << 20);
+                JoinScope<Long> scope = nodes.client().scope()) {
+            for (Outcome<Long> each : scope.each(inputs, number -> classes.get(number % 3))) {
+                children.add(((Outcome.Success<Long>) each).value());
+            }
+        }
+        assertTrue(children.size() < inputs.size() / 20, "starts: " + children.size());
     }
 
     static final class TwoChildren implements ClusterSetup {

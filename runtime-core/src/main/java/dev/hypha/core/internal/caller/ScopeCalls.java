@@ -114,6 +114,7 @@ final class ScopeCalls<R> {
             Member<T> member = new Member<>(input, handle, this);
             synchronized (ScopeCalls.this) {
                 ScopeCalls.this.running.add(member);
+                window.spawned(handle.call().function());
                 running++;
                 spawned++;
                 if (cancelled) {

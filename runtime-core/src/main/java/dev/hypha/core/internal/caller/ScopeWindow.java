@@ -1,7 +1,12 @@
 package dev.hypha.core.internal.caller;
 
 import dev.hypha.core.internal.bridge.Heap;
+import dev.hypha.spi.FunctionDescriptor;
+import dev.hypha.spi.ProcessClass;
+import dev.hypha.spi.ProcessFunction;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +19,11 @@ public final class ScopeWindow {
     private static final int SPARE = 8;
     private static final int SIZE_MIN = 2;
     private static final int SIZE_MAX = 65_536;
+
+    /// A node lets the calls of one class follow each other in a child process, so it must have enough of each.
+    private static final int SPARE_PER_PROCESS_CLASS = 40;
+
+    private final Set<ProcessClass> processClasses = new HashSet<>();
 
     /// Null for a fixed window.
     private final @Nullable IntPredicate memoryIsShort;
@@ -66,12 +76,19 @@ public final class ScopeWindow {
         return false;
     }
 
+    void spawned(FunctionDescriptor<?, ?> function) {
+        if (function instanceof ProcessFunction<?, ?> inChild) {
+            processClasses.add(inChild.owner());
+        }
+    }
+
     /// Takes one step. Short calls need a longer queue, so those that have ended in the step count too.
     ///
     /// @param started the unfinished calls that are not known to wait
     /// @param ended all calls of the scope that have ended
     void adapt(int started, long ended) {
-        size = Math.clamp(2L * started + (ended - endedBefore) + SPARE, SPARE, Math.min(2 * size, SIZE_MAX));
+        int spare = processClasses.size() > 1 ? SPARE_PER_PROCESS_CLASS * processClasses.size() : SPARE;
+        size = Math.clamp(2L * started + (ended - endedBefore) + spare, SPARE, Math.min(2 * size, SIZE_MAX));
         endedBefore = ended;
     }
 }
