@@ -8,7 +8,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// The work of a tick does not grow with the number of calls that wait.
 final class CallNews {
     /// A larger table is searched for started calls less often than every tick.
-    static final int PLACES_PER_TICK = 32 * 1024;
+    private static final int PLACES_PER_TICK = 32 * 1024;
+
+    /// A call that waits has left the processor's cache, so it costs as much as this many empty places.
+    private static final int PLACES_PER_CALL = 256;
+
+    private static final int SKIPPED_TICKS_MAX = 5;
 
     private final Queue<RemoteExecution> changed = new ConcurrentLinkedQueue<>();
     /// Used only by the thread of the timers.
@@ -34,6 +39,7 @@ final class CallNews {
             placesDue = 0;
             boolean unusedAll = all.look(each -> {
                 StartConsent.tellRunning(each);
+                placesDue = Math.max(placesDue - PLACES_PER_CALL, -SKIPPED_TICKS_MAX * PLACES_PER_TICK);
                 return true;
             });
         }

@@ -20,6 +20,7 @@ final class ComputingSearch {
     private static final int CALLS_PER_TICK = 4_096;
 
     private static final int SKIPPED_TICKS_MAX = 10;
+    private static final int LONG_QUEUE = 64;
 
     private final NodeParts node;
     private final AtomicInteger delegations = new AtomicInteger();
@@ -41,7 +42,8 @@ final class ComputingSearch {
         return delegations::decrementAndGet;
     }
 
-    Found next() {
+    /// @param sampled the number of calls that the queue samples itself
+    Found next(int sampled) {
         if (skippedTicks < Math.min(visited / CALLS_PER_TICK, SKIPPED_TICKS_MAX)) {
             skippedTicks++;
             return nothing;
@@ -54,6 +56,9 @@ final class ComputingSearch {
         if (delegations.get() == 0 && (node.executions().gate().running() == 0 || areManyAndAllWait())) {
             return nothing;
         }
+        if (onlyWaitBeside(sampled) && number % SKIPPED_TICKS_MAX != 0) {
+            return nothing;
+        }
         Found found = new Found(number, nanos);
         visited = 0;
         node.executions().forEachAdmitted(each -> {
@@ -61,6 +66,12 @@ final class ComputingSearch {
             found.visit(each);
         });
         return found;
+    }
+
+    /// Whether the search would read a long queue, and find nothing new among the few calls that run.
+    private boolean onlyWaitBeside(int sampled) {
+        return node.executions().gate().aside() > LONG_QUEUE
+                && Math.max(delegations.get(), node.executions().gate().running()) <= sampled;
     }
 
     private boolean areManyAndAllWait() {

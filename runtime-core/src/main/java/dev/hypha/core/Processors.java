@@ -344,7 +344,7 @@ final class Processors {
     // ---- samples, on the thread of the timers
 
     void tick() {
-        ComputingSearch.Found found = search.next();
+        ComputingSearch.Found found = search.next(computing());
         if (found.isEmpty() && isIdle()) {
             stuck.look(List.of());
             return;
