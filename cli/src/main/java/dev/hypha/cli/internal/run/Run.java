@@ -41,10 +41,11 @@ final class Run extends Launcher {
 
     /// Returns the program's exit code, unless the program exits by itself.
     int execute(List<String> arguments, boolean withConsole) throws InterruptedException {
-        program.classes().install();
         MainMethod main = MainMethod.of(program);
         // A hook, so that System.exit and Ctrl-C end a run in the same way as a return.
         Runtime.getRuntime().addShutdownHook(new Thread(this::end, "hypha-run-end"));
+        workers.launch(program);
+        program.classes().install();
         workers.start(program, summary);
         if (withConsole) {
             serveConsole();

@@ -38,7 +38,7 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
             var _ = shell.call(
                     "start_worker",
                     WorkerMain.javaArguments(
-                            WorkerMain.withClassCache(javaOptions, classCache),
+                            WorkerMain.withClassCache(options(shell), classCache),
                             classPath(folder, jars.ofHypha()),
                             ":",
                             classPath(folder, jars.ofProgram())));
@@ -47,6 +47,13 @@ public record SshHost(SshTarget target, int port, List<String> javaOptions, Ship
             shell.process().destroy();
             throw e;
         }
+    }
+
+    private List<String> options(RemoteShell shell) throws InterruptedException {
+        String processors = shell.call("processors");
+        return processors.matches("\\d+")
+                ? WorkerMain.forProcessors(Integer.parseInt(processors), javaOptions)
+                : javaOptions;
     }
 
     private static String classPath(String folder, List<ShippedFile> jars) {

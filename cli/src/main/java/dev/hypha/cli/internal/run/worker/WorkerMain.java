@@ -82,6 +82,17 @@ public final class WorkerMain {
                 .toList();
     }
 
+    /// Adds the options of `hypha node` for a small machine, on which the second compiler takes its time from the
+    /// calls.
+    public static List<String> forProcessors(int processors, List<String> options) {
+        return processors > 2
+                ? options
+                : Stream.concat(
+                                Stream.of("-XX:Tier4InvocationThreshold=40000", "-XX:Tier4CompileThreshold=100000"),
+                                options.stream())
+                        .toList();
+    }
+
     public static void main(String[] arguments) {
         new WorkerMain().run();
     }

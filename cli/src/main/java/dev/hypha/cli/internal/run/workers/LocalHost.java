@@ -34,11 +34,11 @@ public record LocalHost(String name, int workers, List<String> javaOptions) impl
 
     private List<String> options() {
         List<String> options = new ArrayList<>();
-        options.add(
-                "-XX:ActiveProcessorCount=" + Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers));
+        int processors = Math.ceilDiv(Runtime.getRuntime().availableProcessors(), workers);
+        options.add("-XX:ActiveProcessorCount=" + processors);
         options.add("-XX:MaxRAMPercentage=" + 50.0 / workers);
         @Nullable String classCache = System.getProperty("hypha.aot.cache");
-        options.addAll(javaOptions);
+        options.addAll(WorkerMain.forProcessors(processors, javaOptions));
         return classCache == null ? options : WorkerMain.withClassCache(options, "-XX:AOTCache=" + classCache);
     }
 }

@@ -41,11 +41,15 @@ public final class StartedWorkers implements Workers {
     }
 
     @Override
-    public void start(Program program, RuntimeListener listener) throws InterruptedException {
+    public void launch(Program program) {
         for (Host host : hosts) {
             supervisors.add(new Supervisor(host, program, started -> assign(host, started), list, messages));
         }
         supervisors.forEach(Supervisor::start);
+    }
+
+    @Override
+    public void start(Program program, RuntimeListener listener) throws InterruptedException {
         RunLog.setUp();
         ClusterRuntime client = newClient(listener);
         prepared.set(client);

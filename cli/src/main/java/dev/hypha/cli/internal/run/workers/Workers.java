@@ -6,6 +6,9 @@ import dev.hypha.spi.RuntimeListener;
 
 /// Where the functions of a run execute.
 public interface Workers {
+    /// Begins what takes long on other machines, and returns at once.
+    default void launch(Program program) {}
+
     /// Returns when each worker has the program's code, or has failed. It reports each failure.
     ///
     /// @param listener the one of [#connect], for a client that is started in advance

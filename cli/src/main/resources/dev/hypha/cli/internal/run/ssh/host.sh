@@ -9,6 +9,7 @@
     cannot_write() { fail "make room in $cache, or set XDG_CACHE_HOME on the host to a folder that can be written"; }
 
     system() { answer "$(uname -sm)"; }
+    processors() { answer "$(nproc 2>/dev/null)"; }
 
     own_address() {
         set -- ${SSH_CONNECTION:-}
@@ -110,7 +111,8 @@
         jars=''
         for jar; do jars="$jars:$cache/$jar"; done
         "$java/bin/java" -Xshare:dump "-XX:SharedClassListFile=$draft/list" "-XX:SharedArchiveFile=$draft/$name" \
-            --enable-native-access=ALL-UNNAMED -cp "${jars#:}" && mv -f "$draft/$name" "$cache" || touch "$cache/$name"
+            -XX:+AOTClassLinking --enable-native-access=ALL-UNNAMED -cp "${jars#:}" &&
+            mv -f "$draft/$name" "$cache" || touch "$cache/$name"
         rm -rf "$draft" "$cache/$name".list.*
     }
 
