@@ -47,7 +47,7 @@ public final class Samples {
                     BucketsSample::main),
             new Sample("components", "a stream of edges updates the connected components of a graph", Components::main),
             new Sample("auctions", "four queries of NEXMark: joins, ties and timers", Auctions::main),
-            new Sample("quickstart", "word count on three worker processes, as hypha quickstart", Quickstart::main));
+            new Sample("quickstart", "word count on worker processes, as hypha quickstart", Quickstart::main));
 
     private Samples() {}
 

@@ -19,17 +19,17 @@ import java.util.stream.Stream;
 
 /// Counts the words of the JDK's own sources on worker processes, and checks the result with one thread.
 ///
-/// This JVM is the driver: a client of the cluster, which reads the text, distributes it and adds up the counts. The
+/// This JVM is the driver: a client of the cluster, which cuts the text into shards and adds up the counts. The
 /// workers are JVMs on the same machine, which have only the functions on their class path.
 public final class Quickstart {
     static final String CLUSTER = "quickstart";
     private static final String OUTCOMES = "--outcomes";
     private static final String GROW = "--grow";
 
-    /// Enough to keep a worker busy. More shards would only wait, in memory that the system first has to clear.
-    private static final int WINDOW_PER_NODE = 3;
+    /// Enough to keep a worker busy.
+    private static final int WINDOW_PER_NODE = 2;
 
-    private static final int WARM_UP_SHARDS_PER_NODE = 30;
+    private static final int WARM_UP_SHARDS = 22;
     private static final int ATTEMPTS = 5;
     private static final int ATTEMPTS_IN_CHAOS = 100;
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1); // for slow machines
@@ -85,9 +85,7 @@ public final class Quickstart {
             }
         }
         QuickstartOptions options = QuickstartOptions.parse(others);
-        try (Corpus corpus = Corpus.open(options.input(), options.pattern())) {
-            return GrowingCluster.run(out, corpus) ? 0 : 1;
-        }
+        return GrowingCluster.run(out, Corpus.of(options.input(), options.pattern())) ? 0 : 1;
     }
 
     /// Makes this JVM a client of the workers.
@@ -102,16 +100,16 @@ public final class Quickstart {
     }
 
     private boolean run() throws IOException, InterruptedException {
-        try (Corpus corpus = Corpus.open(options.input(), options.pattern())) {
-            out.printf(
-                    "Text:     %s, %,d files, %,.1f MB%n", corpus.source(), corpus.fileCount(), corpus.bytes() / 1e6);
-            Count distributed = countOnWorkers(corpus);
-            QuickstartReport report = new QuickstartReport(out, options, corpus);
-            report.result(distributed);
-            out.println("Checking: the same count by one thread in this JVM ...");
-            Count alone = countAlone(corpus);
-            return report.comparison(distributed, alone);
-        }
+        Corpus corpus = Corpus.of(options.input(), options.pattern());
+        out.printf(
+                "Text:     %s, %,d files, %,.1f MB%n",
+                corpus.source(), corpus.files().size(), corpus.bytes() / 1e6);
+        Count distributed = countOnWorkers(corpus);
+        QuickstartReport report = new QuickstartReport(out, options, corpus);
+        report.result(distributed);
+        out.println("Checking: the same count by one thread in this JVM ...");
+        Count alone = countAlone(corpus);
+        return report.comparison(distributed, alone);
     }
 
     private Count countOnWorkers(Corpus corpus) throws IOException, InterruptedException {
@@ -143,37 +141,36 @@ public final class Quickstart {
         return new ShardDriver(
                 runtime,
                 WINDOW_PER_NODE * options.nodes(),
-                shard -> ShardCounterCalls.count(shard.number(), shard.text()).retrying(retry));
+                shard -> ShardCounterCalls.count(shard).retrying(retry));
     }
 
     /// Counts the beginning of the text once before the count that is measured. New JVMs are slow, because they first
     /// have to load and compile the code; a cluster does this once, and not for each job.
-    private void warmUp(Corpus corpus, DistributedRuntime runtime) throws IOException {
+    private void warmUp(Corpus corpus, DistributedRuntime runtime) {
         out.print("Warm-up:  the beginning of the text, while the JVMs load and compile the code ... ");
         long begun = System.nanoTime();
-        try (Shards shards = beginning(corpus)) {
-            driver(runtime).count(shards, options.shardKb() * 1024, _ -> {});
-        }
+        driver(runtime).count(beginning(corpus), options.shardKb() * 1024, _ -> {});
         out.printf("%.1f s%n", secondsSince(begun));
     }
 
-    private Shards beginning(Corpus corpus) {
-        return corpus.firstShards(options.shardKb() * 1024, WARM_UP_SHARDS_PER_NODE * options.nodes());
+    private List<TextShard> beginning(Corpus corpus) {
+        return corpus.firstShards(options.shardKb() * 1024, Math.max(WARM_UP_SHARDS, options.nodes()));
     }
 
-    private Count drive(Corpus corpus, DistributedRuntime runtime, Workers workers) throws IOException {
+    private Count drive(Corpus corpus, DistributedRuntime runtime, Workers workers) {
         QuickstartOptions.Harm harm = options.harm();
         ShardDriver driver = driver(runtime);
         AtomicBoolean killed = new AtomicBoolean();
+        List<TextShard> shards = corpus.shards(options.shardKb() * 1024);
+        long bytes = corpus.bytes();
         long begun = System.nanoTime();
-        try (Shards shards = corpus.shards(options.shardKb() * 1024);
-                ProgressLine progress = ProgressLine.of(() -> driver.progress(corpus.bytes()), out);
+        try (ProgressLine progress = ProgressLine.of(() -> driver.progress(bytes), out);
                 Chaos chaos = new Chaos(workers, harm.seed(), progress::print)) {
             driver.count(shards, options.shardKb() * 1024, now -> {
                 if (harm.chaos()) {
                     chaos.begin();
                 }
-                if (harm.kill() && now.bytesDone() > corpus.bytes() / 2 && killed.compareAndSet(false, true)) {
+                if (harm.kill() && now.bytesDone() > bytes / 2 && killed.compareAndSet(false, true)) {
                     WorkerProcess victim = workers.last();
                     victim.kill();
                     progress.print("Killed:   " + victim.name() + ", in the middle of its work");
@@ -183,22 +180,18 @@ public final class Quickstart {
         return new Count(driver.tally().words(), secondsSince(begun), driver.tally(), driver.accepted());
     }
 
-    private Count countAlone(Corpus corpus) throws IOException {
-        try (Shards shards = beginning(corpus)) {
-            WordTally unusedAsThisIsTheWarmUp = countAlone(shards);
-        }
+    private Count countAlone(Corpus corpus) {
+        WordTally unusedAsThisIsTheWarmUp = countAlone(beginning(corpus));
+        List<TextShard> shards = corpus.shards(options.shardKb() * 1024);
         long begun = System.nanoTime();
-        try (Shards shards = corpus.shards(options.shardKb() * 1024)) {
-            WordTally tally = countAlone(shards);
-            return new Count(tally.words(), secondsSince(begun), tally, tally.shards());
-        }
+        WordTally tally = countAlone(shards);
+        return new Count(tally.words(), secondsSince(begun), tally, tally.shards());
     }
 
-    private static WordTally countAlone(Shards shards) {
+    private static WordTally countAlone(List<TextShard> shards) {
         WordTally tally = new WordTally();
-        while (shards.hasNext()) {
-            TextShard shard = shards.next();
-            tally.add(new ShardCounter.ShardCount(shard.number(), "driver", 1, ShardCounter.words(shard.text())));
+        for (TextShard shard : shards) {
+            tally.add(new ShardCounter.ShardCount(shard.number(), "driver", 1, ShardCounter.words(shard)));
         }
         return tally;
     }

@@ -26,7 +26,7 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
     /// @param seed determines which workers, and when
     record Harm(boolean kill, boolean chaos, long seed) {}
 
-    private static final int SHARD_KB = 2048;
+    private static final int SHARD_KB = 8192;
 
     /// The manual is a hundredth of the JDK's sources.
     private static final int MANUAL_SHARD_KB = 16;
@@ -38,7 +38,7 @@ record QuickstartOptions(Path input, String pattern, int nodes, int shardKb, int
     static QuickstartOptions parse(Path jdkSources, String... arguments) {
         Path input = jdkSources;
         String pattern = "";
-        int nodes = 3;
+        int nodes = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
         int shardKb = 0;
         int top = 10;
         boolean kill = false;

@@ -3,7 +3,6 @@ package dev.hypha.samples.quickstart;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.JoinHandle;
 import dev.hypha.samples.quickstart.ShardCounter.ShardCount;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,13 +28,11 @@ record RepeatedText(List<TextShard> shards, int times) {
     private static final double PROBE_SECONDS_MIN = 0.1;
 
     /// The beginning of a text, to be counted once.
-    static RepeatedText beginningOf(Corpus corpus) throws IOException {
-        List<TextShard> all = new ArrayList<>();
+    static RepeatedText beginningOf(Corpus corpus) {
+
         int shardBytes = Math.max(SHARD_BYTES_MIN, (int) Math.min(corpus.bytes(), BYTES_MAX) / SHARDS);
-        try (Shards shards = corpus.firstShards(shardBytes, SHARDS)) {
-            shards.forEachRemaining(all::add);
-        }
-        return new RepeatedText(all, 1);
+
+        return new RepeatedText(corpus.firstShards(shardBytes, SHARDS), 1);
     }
 
     /// Measures the present workers on a few shards, and repeats the text so that it keeps them busy for some time.

@@ -19,9 +19,9 @@ final class ShardCounter {
 
     /// Counts a shard. Idempotent: if a worker is lost, its shards are counted again on other workers.
     @DistributedFunction(idempotent = true)
-    static ShardCount count(int shard, String text) {
+    static ShardCount count(TextShard shard) {
         TaskContext task = TaskContext.current();
-        return new ShardCount(shard, task.node().name(), task.attempt(), words(text));
+        return new ShardCount(shard.number(), task.node().name(), task.attempt(), words(shard));
     }
 
     /// Counts a shard as if its text were there several times, which makes a long job of a short text.
@@ -38,6 +38,18 @@ final class ShardCounter {
     /// Counts the occurrences of each word in a text. A word is a sequence of at least two letters.
     static Map<String, Long> words(String text) {
         Map<String, Long> counts = new HashMap<>();
+        addWords(text, counts);
+        return counts;
+    }
+
+    /// Counts all files of a shard into one table, so that the driver has few to add up.
+    static Map<String, Long> words(TextShard shard) {
+        Map<String, Long> counts = new HashMap<>();
+        shard.read(text -> addWords(text, counts));
+        return counts;
+    }
+
+    private static void addWords(String text, Map<String, Long> counts) {
         int length = text.length();
         int at = 0;
         while (at < length) {
@@ -52,6 +64,5 @@ final class ShardCounter {
                 counts.merge(text.substring(start, at), 1L, Long::sum);
             }
         }
-        return counts;
     }
 }

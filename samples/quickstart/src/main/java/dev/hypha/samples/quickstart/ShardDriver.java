@@ -8,6 +8,7 @@ import dev.hypha.Outcome.Failed;
 import dev.hypha.Outcome.Success;
 import dev.hypha.Progress;
 import dev.hypha.samples.quickstart.ShardCounter.ShardCount;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,13 +36,13 @@ final class ShardDriver {
         this.function = function;
     }
 
-    /// Counts all shards; the scope reads the next one when there is room for it.
+    /// Counts all shards; the scope spawns the next one when there is room for it.
     ///
     /// @param afterEach runs after each shard, with this driver
-    void count(Shards shards, int shardBytes, Consumer<ShardDriver> afterEach) {
+    void count(List<TextShard> shards, int shardBytes, Consumer<ShardDriver> afterEach) {
         try (JoinScope<ShardCount> opened = runtime.scope(window)) {
             scope = opened;
-            for (Outcome<ShardCount> outcome : opened.each(() -> shards, this::call)) {
+            for (Outcome<ShardCount> outcome : opened.each(shards, this::call)) {
                 switch (outcome) {
                     case Success(var count) -> tally.add(count);
                     case Failed(var call, var failure) -> tally.add(failure);

@@ -2,12 +2,13 @@ package dev.hypha.samples.quickstart;
 
 import dev.hypha.cluster.ClusterRuntime;
 import java.io.IOException;
+import java.util.List;
 
 /// Counts the beginning of the text on a node in this JVM. `./hypha` runs this when it makes its cache of classes, so
 /// that the JVM sees what workers and driver of the quickstart do most.
 public final class Training {
     private static final String CLUSTER = "quickstart-training";
-    private static final int SHARDS = 40;
+    private static final int SHARDS = 10;
     private static final int WINDOW = 8;
 
     private Training() {}
@@ -19,9 +20,8 @@ public final class Training {
     public static void main(String[] arguments) throws IOException {
         QuickstartOptions options = QuickstartOptions.parse(arguments);
         int shardBytes = options.shardKb() * 1024;
-        try (Corpus corpus = Corpus.open(options.input(), options.pattern());
-                Shards shards = corpus.firstShards(shardBytes, SHARDS);
-                ClusterRuntime worker = ClusterRuntime.builder()
+        List<TextShard> shards = Corpus.of(options.input(), options.pattern()).firstShards(shardBytes, SHARDS);
+        try (ClusterRuntime worker = ClusterRuntime.builder()
                         .cluster(CLUSTER)
                         .node("worker")
                         .listen("tcp://127.0.0.1:0")
@@ -32,8 +32,7 @@ public final class Training {
                         .client()
                         .peers(worker.endpoint().orElseThrow().toString())
                         .start()) {
-            new ShardDriver(driver, WINDOW, shard -> ShardCounterCalls.count(shard.number(), shard.text()))
-                    .count(shards, shardBytes, _ -> {});
+            new ShardDriver(driver, WINDOW, shard -> ShardCounterCalls.count(shard)).count(shards, shardBytes, _ -> {});
         }
     }
 }

@@ -39,7 +39,7 @@ public record Program(String main, String classPath) {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(cacheOptions());
-        command.addAll(collectorOptions());
+        command.addAll(sharingOptions());
         command.addAll(inheritedOptions());
         command.addAll(List.of("-cp", classPath));
         command.addAll(isolation());
@@ -69,13 +69,13 @@ public record Program(String main, String classPath) {
                         .toList();
     }
 
-    /// JVMs that share a few processors gain nothing from the threads of G1. Options of the user may choose a
-    /// collector too, and two are an error.
-    private static List<String> collectorOptions() {
+    /// JVMs that share a few processors gain nothing from the threads of G1, nor from an early second compiler.
+    /// Options of the user may choose a collector too, and two are an error.
+    private static List<String> sharingOptions() {
         return Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
                         .anyMatch(System.getenv()::containsKey)
                 ? List.of()
-                : List.of("-XX:+UseSerialGC");
+                : List.of("-XX:+UseSerialGC", "-XX:Tier4InvocationThreshold=40000", "-XX:Tier4CompileThreshold=100000");
     }
 
     /// The cache of classes that `./hypha` started this JVM with, if there is one. It is for this class path only.

@@ -42,15 +42,13 @@ class AtMostOnceTest {
                         .node("driver")
                         .client()
                         .peers(workers.endpoints())
-                        .start();
-                Corpus corpus = Corpus.open(text, "*");
-                Shards shards = corpus.shards(SHARD_BYTES)) {
+                        .start()) {
             ShardDriver driver = new ShardDriver(
                     runtime,
                     24,
                     shard -> JournalingCounterCalls.countOnce(journal.toString(), shard.number(), shard.text())
                             .retrying(RetryPolicy.upTo(5))); // which retries what did not start, and nothing else
-            driver.count(shards, SHARD_BYTES, now -> {
+            driver.count(Corpus.of(text, "*").shards(SHARD_BYTES), SHARD_BYTES, now -> {
                 if (now.tally().shards() > SHARDS / 4 && killed.compareAndSet(false, true)) {
                     workers.last().kill();
                 }

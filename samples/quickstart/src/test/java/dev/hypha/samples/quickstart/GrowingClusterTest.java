@@ -12,7 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,11 +45,12 @@ class GrowingClusterTest {
     }
 
     @Test
-    void aWrongCountIsReported() {
+    void aWrongCountIsReported(@TempDir Path folder) throws Exception {
+        Corpus tea = Corpus.of(Files.writeString(folder.resolve("tea"), "tea"), "*");
         WordTally tally = new WordTally();
         tally.add(new ShardCount(0, "worker-1", 1, Map.of("tea", 2L)));
 
-        assertFalse(GrowingCluster.check(out, new RepeatedText(List.of(new TextShard(0, 3, "tea")), 3), tally));
+        assertFalse(GrowingCluster.check(out, new RepeatedText(tea.shards(3), 3), tally));
         assertTrue(printed.toString(UTF_8).contains("tea: workers 2, single thread 3"), printed.toString(UTF_8));
     }
 

@@ -37,7 +37,7 @@ class QuickstartTest {
                         Quickstart.class, "--input", directory.toString(), "--shard-kb", "64", "--top", "3")
                 .endsWith(0);
         assertTrue(said.contains("Equal: "), said);
-        assertTrue(said.contains("worker-3="), said);
+        assertTrue(said.contains("worker-2="), said);
         String wanted =
                 "\\[.*|(Text|Workers|Warm-up|Counted|Shards|Books|Checking|Equal):.*| +[0-9,]+  word[a-z]| +(on|the counts;) .*|";
         assertEquals(
