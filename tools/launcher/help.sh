@@ -12,7 +12,7 @@ list_commands() {
 
 describe_commands() {
     cat <<'END'
-quickstart Counts the words of the JDK's own sources on three worker processes, and checks the result.
+quickstart Counts the words of the JDK's own sources on worker processes, and checks the result.
 dev Starts a cluster with a web console and a small load on this machine.
 sample Runs a sample, or lists them all if no name is given.
 END
@@ -65,11 +65,11 @@ usage_quickstart() {
     cat <<'END'
 Usage: ./hypha quickstart [OPTIONS]
 
-Starts worker processes on this machine, spreads the Java sources that ship with the JDK (lib/src.zip) over them by TCP,
+Starts worker processes on this machine, spreads the Java sources that ship with the JDK (lib/src.zip) over them,
 adds up their word counts, and compares the sum with a count made by one thread. Exits with 1 if they differ.
 With a JDK that has no sources, it counts the manual.
 
-  --nodes N       how many workers, 1 to 64 (default 3)
+  --nodes N       how many workers, 1 to 64 (default: one for each processor, from 2 to 4)
   --kill          kill a worker half way; its unfinished shards run again elsewhere
   --chaos         kill, restart and pause workers all the time
   --grow          spawn one batch for one worker, add two workers on the way, and print the share of each; it repeats the
@@ -77,7 +77,7 @@ With a JDK that has no sources, it counts the manual.
   --seed N        decides which workers --chaos disturbs, how and for how long (default 1)
   --input PATH    a zip, a file or a directory of text to count instead
   --pattern GLOB  which files of the input to count (default *.java; for another input: all)
-  --shard-kb N    the text in one call, in KB (default 2048)
+  --shard-kb N    the text in one call, in KB (default 8192)
   --top N         how many words to print (default 10)
   --keep          leave the workers running until Enter is pressed, to look at them
 
@@ -168,9 +168,11 @@ usage_bench() {
     cat <<'END'
 Usage: ./hypha bench NAME [ARGUMENTS]
        ./hypha bench [NAME] [JMH ARGUMENTS]
+       ./hypha bench --against RELEASE
 
 Runs the benchmarks in bench/. Each compares Hypha with a peer or a limit in the same run, because only such ratios hold
-beyond this machine. --peers adds other systems, which are downloaded then (about 400 MB).
+beyond this machine. --peers adds other systems, which are downloaded then (about 400 MB). --against runs calls and
+batches in turns with the jars of a release, such as c18b575; that SYSTEM is hypha@RELEASE.
 
   calls [--peers] [SYSTEM...]
               calls to another JVM, against bare Netty and Hazelcast; a SYSTEM is hypha, hypha:uds, hypha:inline,
@@ -182,7 +184,7 @@ beyond this machine. --peers adds other systems, which are downloaded then (abou
               batches that download, use libraries, programs or a database, on a worker against a thread pool;
               as in: workloads -Xmx512m pdf download-first+connection-pool
   files [--peers] [QUERY...]
-              streams over 3 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
+              streams over 1.2 GB of access logs, against DuckDB and Flink; a QUERY is count-json, count-csv, filter,
               sessions or count-one-file
   buckets     a stream from a bucket, against a download and the same job over files; needs weed on the PATH
   nexmark [NUMBER...]

@@ -30,12 +30,11 @@ class BenchmarksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stream.StreamSpeed                              | exactly once on RocksDB
-            durable.DurableSpeed --short                    | submit to result
             coordination.CoordinationSpeed                  | first write after a killed leader
             observation.ObservationOverhead                 | Processor time of a call
             calls.CallSpeed hypha                           | record of 1 MB
             calls.CallSpeed netty-codec-vt netty-echo       | record of 1 MB
-            batches.BatchSpeed                              | every tenth call is long
+            batches.BatchSpeed hypha hypha@c18b575          | every tenth call is long
             files.FileSpeed count-json                      | count by page and minute, JSON Lines
             files.FileSpeed count-csv                       | the same over CSV
             files.FileSpeed filter                          | a filter that writes JSON
@@ -52,6 +51,15 @@ class BenchmarksTest {
         check("dev.hypha.bench." + command, printed);
     }
 
+    /// Workers claim and end a backlog in batches. The budget does not depend on the machine's speed.
+    @Test
+    void aDurableCallStaysWithinItsBudgetOfCommits() throws Exception {
+        String table = check("dev.hypha.bench.durable.DurableSpeed --short", "submit to result");
+        System.out.println(table);
+        assertTrue(cell(table, "durable, 2 workers with 100 slots", 2) <= 0.25, table);
+        assertTrue(cell(table, "submit to result", 1) <= 3, table);
+    }
+
     /// The images of `lazy-model` do not fit the worker's heap, so a call fails if too many of them start.
     @Test
     void workloadsRunAsManyCallsAtOnceAsPays() throws Exception {
@@ -64,11 +72,15 @@ class BenchmarksTest {
     }
 
     private static int atOnce(String table, String workload) {
+        return (int) cell(table, workload, 4);
+    }
+
+    private static double cell(String table, String title, int column) {
         String row = table.lines()
-                .filter(line -> line.startsWith("| " + workload + " "))
+                .filter(line -> line.startsWith("| " + title + " "))
                 .findAny()
                 .orElseThrow();
-        return Integer.parseInt(row.split(" \\| ", -1)[4]);
+        return Double.parseDouble(row.split(" \\| ?", -1)[column]);
     }
 
     @Test
@@ -100,6 +112,7 @@ class BenchmarksTest {
                 .options(
                         "-D" + Size.TINY + "=true",
                         "-Djmh.ignoreLock=true",
+                        "-Dhypha.bench.checkout=" + Path.of("").toAbsolutePath().getParent(),
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider")
                 .start()) {
             assertEquals(0, jvm.awaitExit(), jvm::output);

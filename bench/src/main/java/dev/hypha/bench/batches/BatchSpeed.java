@@ -2,12 +2,15 @@ package dev.hypha.bench.batches;
 
 import dev.hypha.bench.batches.BatchLoad.Pass;
 import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.BenchJvms;
 import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.Ports;
+import dev.hypha.bench.support.Release;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
+import dev.hypha.bench.support.TempFolder;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.ExecutionException;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 /// The pool is in the client's JVM, and its passes alternate with those of the workers.
 public final class BatchSpeed {
     private static final int WORKERS = 2;
-    private static final int PASSES = Size.of(Integer.getInteger("hypha.bench.passes", 7), 1);
+
     private static final int WARM_UP_PASSES = Size.of(2000, 1);
 
     private BatchSpeed() {}
@@ -27,15 +30,35 @@ public final class BatchSpeed {
     /// Prints a table.
     ///
     /// @param arguments the systems; by default Hypha and all peers
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<BatchSystem> chosen = arguments.length > 0
-                ? Stream.of(arguments).map(BatchSpeed::named).toList()
-                : systems().toList();
+    public static void main(String[] arguments) throws Exception {
+        List<String> systems = arguments.length > 0
+                ? List.of(arguments)
+                : systems().map(BatchSystem::name).toList();
         Cores cores = Cores.choose(WORKERS);
         System.out.println(cores.describe());
-        Figures.header("batch", "calls", "system", "pool s", "time / the pool's: median", "worst");
-        for (BatchSystem system : chosen) {
-            measure(system, cores);
+        try (TempFolder folder = TempFolder.create();
+                BenchJvms jvms = new BenchJvms()) {
+            List<BenchJvm> clients = new ArrayList<>();
+            for (String system : systems) {
+                clients.add(start(
+                        named(Release.withoutRelease(system)), Release.jvmOptions(system, folder.path()), cores, jvms));
+            }
+            Runs.describe();
+            print(systems, clients);
+        }
+    }
+
+    private static void print(List<String> systems, List<BenchJvm> clients) throws Exception {
+        Figures.header(Stream.concat(
+                        Stream.of("batch", "calls", "pool, s"), systems.stream().map(each -> each + " / pool"))
+                .toArray(String[]::new));
+        for (BatchLoad load : BatchLoad.ALL) {
+            Runs<List<Double>> runs = Runs.alternate(clients, client -> client.ask(BatchLoad.ALL.indexOf(load)));
+            List<Object> row = new ArrayList<>(List.of(load.name(), load.calls(), runs.median(0, List::getFirst)));
+            for (int each = 0; each < systems.size(); each++) {
+                row.add(runs.spread(each, seconds -> seconds.getLast() / seconds.getFirst()));
+            }
+            Figures.row(row.toArray());
         }
     }
 
@@ -53,34 +76,21 @@ public final class BatchSpeed {
                         () -> new IllegalArgumentException("there is no system '" + name + "'; a peer needs --peers"));
     }
 
-    private static void measure(BatchSystem system, Cores cores) throws IOException, InterruptedException {
+    /// Returns the client of a system.
+    private static BenchJvm start(BatchSystem system, List<String> ofRelease, Cores cores, BenchJvms jvms)
+            throws IOException, InterruptedException {
         List<Integer> ports = Ports.free(WORKERS);
-        List<String> options = new ArrayList<>(system.jvmOptions());
+        List<String> ofClient =
+                Stream.concat(system.jvmOptions().stream(), ofRelease.stream()).toList();
+        List<String> options = new ArrayList<>(ofClient);
         options.add("-XX:ActiveProcessorCount=1");
         // What `hypha node` sets on one or two processors; the peers get it too.
         options.addAll(List.of("-XX:Tier4InvocationThreshold=40000", "-XX:Tier4CompileThreshold=100000"));
-        List<BenchJvm> workers = new ArrayList<>();
-        try {
-            for (int i = 0; i < WORKERS; i++) {
-                workers.add(BenchJvm.launch(
-                        cores.launcher(i), options, Worker.class, system.name(), ports.get(i), ports.getFirst()));
-                var _ = workers.getLast().read();
-            }
-            printRows(system, ports);
-        } finally {
-            workers.forEach(BenchJvm::close);
+        for (int i = 0; i < WORKERS; i++) {
+            var _ = jvms.whenReady(BenchJvm.launch(
+                    cores.launcher(i), options, Worker.class, system.name(), ports.get(i), ports.getFirst()));
         }
-    }
-
-    private static void printRows(BatchSystem system, List<Integer> ports) throws IOException, InterruptedException {
-        try (BenchJvm client =
-                BenchJvm.start(system.jvmOptions(), Client.class, system.name(), ports.getFirst(), ports.getLast())) {
-            for (BatchLoad load : BatchLoad.ALL) {
-                List<Double> values =
-                        client.read().stream().map(Double::valueOf).toList();
-                Figures.row(load.name(), load.calls(), system.name(), values.get(0), values.get(1), values.get(2));
-            }
-        }
+        return jvms.whenReady(BenchJvm.start(ofClient, Client.class, system.name(), ports.getFirst(), ports.getLast()));
     }
 
     /// A JVM that runs the calls.
@@ -100,35 +110,28 @@ public final class BatchSpeed {
     static final class Client {
         private Client() {}
 
-        private record Times(double poolSeconds, double medianRatio, double worstRatio) {}
-
         static void main(String[] arguments) {
             BenchJvm.runAndEnd(() -> {
                 BatchSystem system = named(arguments[0]);
                 system.connect(
                         Stream.of(arguments).skip(1).map(Integer::valueOf).toList());
                 try (ExecutorService pool = Executors.newFixedThreadPool(WORKERS)) {
-                    var _ = alternate(new BatchLoad("warm-up", WORKERS, _ -> 1), WARM_UP_PASSES, pool, system);
-                    for (BatchLoad load : BatchLoad.ALL) {
-                        Times times = alternate(load, PASSES, pool, system);
-                        BenchJvm.answer(times.poolSeconds(), times.medianRatio(), times.worstRatio());
+                    for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+                        var _ = run(new BatchLoad("warm-up", WORKERS, _ -> 1), pool, system);
                     }
+                    BenchJvm.serve(load -> run(BatchLoad.ALL.get(load), pool, system));
                 }
             });
         }
 
-        private static Times alternate(BatchLoad load, int passes, ExecutorService pool, BatchSystem system)
+        /// Returns the seconds in the pool and on the workers.
+        private static List<Double> run(BatchLoad load, ExecutorService pool, BatchSystem system)
                 throws InterruptedException, ExecutionException {
-            List<Double> poolSeconds = new ArrayList<>();
-            List<Double> ratios = new ArrayList<>();
-            for (int pass = 0; pass < passes; pass++) {
-                Pass inPool = load.run((seed, units) -> pool.submit(() -> Hashing.hash(seed, units)));
-                Pass onWorkers = load.run(system::hash);
-                Figures.check("the result of '" + load.name() + "'", inPool.results(), onWorkers.results());
-                poolSeconds.add(inPool.seconds());
-                ratios.add(onWorkers.seconds() / inPool.seconds());
-            }
-            return new Times(Figures.median(poolSeconds), Figures.median(ratios), Collections.max(ratios));
+
+            Pass inPool = load.run((seed, units) -> pool.submit(() -> Hashing.hash(seed, units)));
+            Pass onWorkers = load.run(system::hash);
+            Figures.check("the result of '" + load.name() + "'", inPool.results(), onWorkers.results());
+            return List.of(inPool.seconds(), onWorkers.seconds());
         }
     }
 }

@@ -3,8 +3,11 @@ package dev.hypha.bench.calls;
 import dev.hypha.bench.PeersPlugin;
 import dev.hypha.bench.calls.CallLoad.Shape;
 import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.BenchJvms;
 import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.Ports;
+import dev.hypha.bench.support.Release;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
 import dev.hypha.bench.support.TempFolder;
 import java.io.IOException;
@@ -17,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.concurrent.ExecutionException;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /// Compares systems that run a function in another JVM on loopback. Each system has two JVMs of its own.
@@ -27,7 +30,7 @@ public final class CallSpeed {
     private static final Duration WARM_UP =
             Duration.ofMillis(Size.of(1000 * Integer.getInteger("hypha.bench.warm-up", 20), 1));
     private static final Duration CELL =
-            Duration.ofMillis(Size.of(1000 * Integer.getInteger("hypha.bench.seconds", 3), 20));
+            Duration.ofMillis(Size.of(1000 * Integer.getInteger("hypha.bench.seconds", 1), 20));
     private static final List<Shape> SHAPES = Stream.of(
                     new Shape("record of 100 B", 100, List.of(1, 64, 1024)),
                     new Shape("two ints", 0, List.of(1, 64, 1024)),
@@ -36,9 +39,17 @@ public final class CallSpeed {
             .filter(shape -> shape.name().matches(System.getProperty("hypha.bench.calls", ".*")))
             .toList();
 
-    private record Cell(String shape, int outstanding) {}
+    private static final List<Cell> CELLS = SHAPES.stream()
+            .flatMap(shape -> shape.outstanding().stream().map(count -> new Cell(shape, count)))
+            .toList();
 
-    private record Speed(double perSecond, double p50Micros, double p99Micros, double processorMicros) {}
+    private record Cell(Shape shape, int outstanding) {}
+
+    private record Speed(double thousandsPerSecond, double p50Micros, double p99Micros, double processorMicros) {
+        static Speed of(List<Double> values) {
+            return new Speed(values.get(0), values.get(1), values.get(2), values.get(3));
+        }
+    }
 
     private CallSpeed() {}
 
@@ -50,31 +61,51 @@ public final class CallSpeed {
                 ? List.of(arguments)
                 : Stream.concat(Stream.of("hypha", LIMIT, FLOOR), peers().map(CallSystem.Peer::name))
                         .toList();
-        Map<Cell, Map<String, Speed>> cells = new LinkedHashMap<>();
-        for (String system : systems) {
-            System.out.println("measuring " + system);
-            measure(system)
-                    .forEach((cell, speed) -> cells.computeIfAbsent(cell, _ -> new LinkedHashMap<>())
-                            .put(system, speed));
+        try (TempFolder folder = TempFolder.create();
+                BenchJvms jvms = new BenchJvms()) {
+            List<BenchJvm> clients = new ArrayList<>();
+            for (String system : systems) {
+                System.out.println("warming up " + system);
+                clients.add(start(system, folder.path(), jvms));
+            }
+            Runs.describe();
+            printDetails(systems, printThroughput(systems, clients));
         }
-        Figures.header(
-                "call",
-                "outstanding",
-                "system",
-                "thousand/s",
-                "p50 µs",
-                "p99 µs",
-                "CPU µs a call",
-                systems.getFirst() + " / this");
-        cells.forEach((cell, speeds) -> speeds.forEach((system, speed) -> Figures.row(
-                cell.shape,
-                cell.outstanding,
-                system,
-                speed.perSecond / 1000,
-                speed.p50Micros,
-                speed.p99Micros,
-                speed.processorMicros,
-                speeds.values().iterator().next().perSecond / speed.perSecond)));
+    }
+
+    private static Map<Cell, Runs<Speed>> printThroughput(List<String> systems, List<BenchJvm> clients)
+            throws Exception {
+        Figures.header(Stream.concat(
+                        Stream.of("call", "outstanding", systems.getFirst() + ", thousand/s"),
+                        systems.stream().skip(1).map(each -> "/ " + each))
+                .toArray(String[]::new));
+        Map<Cell, Runs<Speed>> cells = new LinkedHashMap<>();
+        for (Cell cell : CELLS) {
+            Runs<Speed> runs = Runs.alternate(clients, client -> Speed.of(client.ask(CELLS.indexOf(cell))));
+            List<Object> row = new ArrayList<>(
+                    List.of(cell.shape.name(), cell.outstanding, runs.spread(0, Speed::thousandsPerSecond)));
+            for (int other = 1; other < systems.size(); other++) {
+                row.add(runs.ratioTo(other, Speed::thousandsPerSecond));
+            }
+            Figures.row(row.toArray());
+            cells.put(cell, runs);
+        }
+        return cells;
+    }
+
+    private static void printDetails(List<String> systems, Map<Cell, Runs<Speed>> cells) {
+        Figures.header("call", "outstanding", "system", "p50 µs", "p99 µs", "CPU µs a call");
+        cells.forEach((cell, runs) -> {
+            for (int each = 0; each < systems.size(); each++) {
+                Figures.row(
+                        cell.shape.name(),
+                        cell.outstanding,
+                        systems.get(each),
+                        runs.median(each, Speed::p50Micros),
+                        runs.median(each, Speed::p99Micros),
+                        runs.median(each, Speed::processorMicros));
+            }
+        });
     }
 
     private static Stream<CallSystem.Peer> peers() {
@@ -96,36 +127,18 @@ public final class CallSpeed {
                         () -> new IllegalArgumentException("there is no system '" + name + "'; a peer needs --peers"));
     }
 
-    private static Map<Cell, Speed> measure(String system) throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(Size.isTiny() ? List.of() : List.of("-Xms2g", "-Xmx4g"));
+    /// Returns the client of a system, once that is warm.
+    private static BenchJvm start(String system, Path folder, BenchJvms jvms) throws IOException, InterruptedException {
+        List<String> options =
+                new ArrayList<>(Size.isTiny() ? List.of() : List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch"));
         peer(system).ifPresent(peer -> options.addAll(peer.jvmOptions()));
+        options.addAll(Release.jvmOptions(system, folder));
+        String name = Release.withoutRelease(system);
         int port = Ports.free(1).getFirst();
-        Map<Cell, Speed> speeds = new LinkedHashMap<>();
-        try (TempFolder folder = TempFolder.create()) {
-            Files.createDirectory(folder.path().resolve("out"));
-            try (BenchJvm server = BenchJvm.start(options, Server.class, system, port, folder.path())) {
-                var _ = server.read();
-                try (BenchJvm client = BenchJvm.start(
-                        options,
-                        Client.class,
-                        system,
-                        port,
-                        folder.path(),
-                        server.handle().pid())) {
-                    for (Shape shape : SHAPES) {
-                        for (int outstanding : shape.outstanding()) {
-                            double[] values = client.read().stream()
-                                    .mapToDouble(Double::parseDouble)
-                                    .toArray();
-                            speeds.put(
-                                    new Cell(shape.name(), outstanding),
-                                    new Speed(values[0], values[1], values[2], values[3]));
-                        }
-                    }
-                }
-            }
-        }
-        return speeds;
+        Files.createDirectories(folder.resolve("out"));
+        BenchJvm server = jvms.whenReady(BenchJvm.start(options, Server.class, name, port, folder));
+        return jvms.whenReady(BenchJvm.start(
+                options, Client.class, name, port, folder, server.handle().pid()));
     }
 
     /// The JVM that runs the functions.
@@ -152,29 +165,26 @@ public final class CallSpeed {
             });
         }
 
-        private static void measure(CallSystem system, ProcessHandle server)
-                throws InterruptedException, ExecutionException {
-            List<Map.Entry<Shape, Integer>> cells = SHAPES.stream()
-                    .flatMap(shape -> shape.outstanding().stream().map(count -> Map.entry(shape, count)))
-                    .toList();
+        private static void measure(CallSystem system, ProcessHandle server) throws Exception {
             for (int pass = 0; pass < 2; pass++) {
-                for (var cell : cells) {
-                    var _ = new CallLoad(system, cell.getKey())
-                            .run(cell.getValue(), WARM_UP.dividedBy(2L * cells.size()));
+                for (Cell cell : CELLS) {
+                    var _ = new CallLoad(system, cell.shape)
+                            .run(cell.outstanding, WARM_UP.dividedBy(2L * CELLS.size()));
                 }
             }
-            for (var cell : cells) {
-                CallLoad load = new CallLoad(system, cell.getKey());
-                double before = Figures.processorSeconds(server) + Figures.processorSeconds(ProcessHandle.current());
-                CallLoad.Result result = load.run(cell.getValue(), CELL);
-                double used =
-                        Figures.processorSeconds(server) + Figures.processorSeconds(ProcessHandle.current()) - before;
-                BenchJvm.answer(
-                        (double) result.calls() / result.seconds(),
+            DoubleSupplier processorSeconds =
+                    () -> Figures.processorSeconds(server) + Figures.processorSeconds(ProcessHandle.current());
+            BenchJvm.serve(number -> {
+                CallLoad load = new CallLoad(system, CELLS.get(number).shape);
+                double before = processorSeconds.getAsDouble();
+                CallLoad.Result result = load.run(CELLS.get(number).outstanding, CELL);
+                double calls = (double) result.calls();
+                return List.of(
+                        calls / result.seconds() / 1000,
                         result.p50Micros(),
                         result.p99Micros(),
-                        1e6 * used / (double) result.calls());
-            }
+                        1e6 * (processorSeconds.getAsDouble() - before) / calls);
+            });
         }
     }
 }

@@ -24,7 +24,7 @@ public final class FirstCall {
         RECORD,
         RECORD_WITH_A_MAP,
         LIST_OF_RECORDS,
-        /// Too many for the fixed form, so they wait for the code that Fory generates.
+
         THOUSAND_RECORDS
     }
 

@@ -3,13 +3,13 @@ package dev.hypha.bench.durable;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.hypha.bench.support.Figures;
 import dev.hypha.bench.support.InTurns;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
 import dev.hypha.durable.Durable;
 import dev.hypha.local.LocalRuntime;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -66,40 +66,30 @@ public final class DurableSpeed {
 
     private void throughput() throws Exception {
         Map<String, Backlog> backlogs = new LinkedHashMap<>();
-        backlogs.put(BARE, bare);
-        backlogs.put(SCHEDULER, new DbSchedulerBacklog(database));
+
         backlogs.put(DURABLE, new DurableBacklog(database, keys, BareBacklog.BATCH, false));
         backlogs.put(LIMITED, new DurableBacklog(database, keys, BareBacklog.BATCH, true));
         if (!isShort) {
             backlogs.put("durable, 2 workers with the default 50", new DurableBacklog(database, keys, 50, false));
         }
+        backlogs.put(BARE, bare);
+        backlogs.put(SCHEDULER, new DbSchedulerBacklog(database));
         int tasks = Size.of(isShort ? 15_000 : 50_000, 300);
-        Map<String, List<Round>> rounds = new LinkedHashMap<>();
-        for (int round = Size.of(-1, 0); round < Size.of(isShort ? 2 : 5, 1); round++) { // the first one warms up
-            for (var each : backlogs.entrySet()) {
-                Round measured = measure(each.getValue(), each.getKey().equals(SCHEDULER) ? tasks / 3 : tasks);
-                if (round >= 0) {
-                    rounds.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
-                            .add(measured);
-                }
-            }
+        for (Backlog each : Size.isTiny() ? List.<Backlog>of() : backlogs.values()) {
+            Round unusedWarmUp = measure(each, tasks);
         }
-        Map<String, Double> rates = new HashMap<>();
-        System.out.printf("%-48s %10s %16s%n", "a backlog of empty tasks", "tasks/s", "commits a task");
-        rounds.forEach((name, all) -> {
-            double rate = Figures.median(all.stream().map(Round::tasksPerSecond).toList());
-            rates.put(name, rate);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%-48s %10.0f %16.3f%n",
-                    name,
-                    rate,
-                    Figures.median(all.stream().map(Round::commitsPerTask).toList()));
-        });
-        double durable = rates.getOrDefault(DURABLE, 0.0);
-        goal("durable / bare loop", durable / rates.getOrDefault(BARE, 0.0), ">= 0.6");
-        goal("durable / db-scheduler", durable / rates.getOrDefault(SCHEDULER, 0.0), ">= 3");
-        goal("with limits / without", rates.getOrDefault(LIMITED, 0.0) / durable, ">= 0.5");
+        Runs<Round> runs = Runs.alternate(List.copyOf(backlogs.values()), each -> measure(each, tasks));
+        Runs.describe();
+        Figures.header(tasks + " empty tasks", "tasks/s", "commits a task", "durable / this");
+        List<String> names = List.copyOf(backlogs.keySet());
+        for (int each = 0; each < names.size(); each++) {
+            Figures.row(
+                    names.get(each),
+                    runs.spread(each, Round::tasksPerSecond),
+                    runs.median(each, Round::commitsPerTask),
+                    runs.ratioTo(each, Round::tasksPerSecond));
+        }
+        System.out.println();
     }
 
     private Round measure(Backlog backlog, int tasks) throws Exception {
@@ -136,6 +126,14 @@ public final class DurableSpeed {
                     "submit to result, idle / one bare insert",
                     "<= 5",
                     () -> durable.submit(nextId(), DurableBacklogCalls.empty(0)).join());
+            List<Double> commits = new ArrayList<>();
+            for (int call = 0; call < 11; call++) {
+                long before = writingTransactions() + 1; // asking takes a number too
+                durable.submit(nextId(), DurableBacklogCalls.empty(0)).join();
+                commits.add((double) (writingTransactions() - before));
+            }
+            Figures.header("a single call", "commits");
+            Figures.row("submit to result", Figures.median(commits));
         }
     }
 

@@ -14,6 +14,11 @@ public interface FileEngine {
         return true;
     }
 
+    /// Whether each run starts a cluster. The time of the same query without input is then subtracted.
+    default boolean startsCluster() {
+        return false;
+    }
+
     /// What its JVM needs.
     default List<String> jvmOptions() {
         return List.of();

@@ -1,29 +1,35 @@
 package dev.hypha.bench.files;
 
 import dev.hypha.bench.support.BenchJvm;
+import dev.hypha.bench.support.BenchJvms;
 import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
 import dev.hypha.bench.support.TempFolder;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /// Compares engines on queries over access logs, from reading the files to writing the results. Each query of each
-/// engine has a JVM of its own, in which the best of three runs counts.
+/// engine has a JVM of its own, which warms up before the [Runs].
 public final class FileSpeed {
-    private static final int EVENTS = Size.of(Integer.getInteger("hypha.bench.events", 10_000_000), 20_000);
-    private static final int RUNS = Size.of(Integer.getInteger("hypha.bench.turns", 3), 1);
+    private static final int EVENTS = Size.of(Integer.getInteger("hypha.bench.events", 4_000_000), 20_000);
+
+    /// Each engine repeats its query for so long. The compiler shares the cores, so quick engines need several passes.
+    private static final int WARM_UP_SECONDS = Size.of(10, 0);
 
     private FileSpeed() {}
 
     /// Prints a table.
     ///
     /// @param arguments names of [Query]s; by default all
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws Exception {
         List<Query> queries = arguments.length == 0
                 ? List.of(Query.values())
                 : Stream.of(arguments)
@@ -32,23 +38,29 @@ public final class FileSpeed {
         try (TempFolder folder = TempFolder.create()) {
             System.out.printf(Locale.ROOT, "writing %,d events to %s%n", EVENTS, folder.path());
             Map<Query, Long> expected = AccessLogs.write(folder.path(), EVENTS);
-            Figures.header("query", "engine", "s", "M events/s", "Hypha's time / this");
+            Runs.describe();
+            Figures.header("query", "engine", "s", "Hypha's time / this");
             for (Query query : queries) {
-                double own = Double.NaN;
-                for (FileEngine engine :
-                        engines().filter(each -> each.runs(query)).toList()) {
-                    try (BenchJvm jvm = BenchJvm.start(
-                            engine.jvmOptions(),
-                            Run.class,
-                            engine.name(),
-                            query,
-                            folder.path(),
-                            expected.getOrDefault(query, 0L))) {
-                        double seconds = Double.parseDouble(jvm.read().getFirst());
-                        own = Double.isNaN(own) ? seconds : own;
-                        Figures.row(query.title, engine.name(), seconds, EVENTS / 1e6 / seconds, own / seconds);
-                    }
-                }
+                compare(query, folder.path(), expected.getOrDefault(query, 0L));
+            }
+        }
+    }
+
+    private static void compare(Query query, Path folder, long results) throws Exception {
+        List<FileEngine> engines = engines().filter(each -> each.runs(query)).toList();
+        try (BenchJvms jvms = new BenchJvms()) {
+            List<BenchJvm> warm = new ArrayList<>();
+            for (FileEngine each : engines) {
+                warm.add(jvms.whenReady(
+                        BenchJvm.start(each.jvmOptions(), Run.class, each.name(), query, folder, results)));
+            }
+            Runs<List<Double>> runs = Runs.alternate(warm, jvm -> jvm.ask(0));
+            for (int each = 0; each < engines.size(); each++) {
+                Figures.row(
+                        each == 0 ? query.title : "",
+                        engines.get(each).name(),
+                        runs.spread(each, List::getFirst),
+                        runs.ratioTo(each, List::getFirst));
             }
         }
     }
@@ -69,22 +81,28 @@ public final class FileSpeed {
                     .findAny()
                     .orElseThrow();
             Query query = Query.valueOf(arguments[1]);
-            Path folder = Path.of(arguments[2]);
+            Path input = Path.of(arguments[2], query.folder);
+            long results = Long.parseLong(arguments[3]);
             BenchJvm.runAndEnd(() -> {
-                double best = Double.MAX_VALUE;
-                for (int run = 0; run < RUNS; run++) {
-                    try (TempFolder output = TempFolder.in(folder)) {
-                        best = Math.min(
-                                best,
-                                Figures.seconds(() -> engine.run(query, folder.resolve(query.folder), output.path())));
-                        Figures.check(
-                                "the number of results",
-                                Long.parseLong(arguments[3]),
-                                ResultFiles.below(output.path()).lines());
-                    }
+                Path empty = Files.createDirectories(input.resolveSibling("empty"));
+                Files.writeString(empty.resolve("nothing"), "");
+                for (double warm = 0; warm < WARM_UP_SECONDS; ) {
+                    warm += seconds(engine, query, input, results);
                 }
-                BenchJvm.answer(best);
+                BenchJvm.serve(_ -> List.of(seconds(engine, query, input, results)
+                        - (engine.startsCluster() ? seconds(engine, query, empty, 0) : 0)));
             });
+        }
+
+        private static double seconds(FileEngine engine, Query query, Path input, long results) throws Exception {
+            try (TempFolder output = TempFolder.in(Objects.requireNonNull(input.getParent()))) {
+                double seconds = Figures.seconds(() -> engine.run(query, input, output.path()));
+                Figures.check(
+                        "the number of results",
+                        results,
+                        ResultFiles.below(output.path()).lines());
+                return seconds;
+            }
         }
     }
 }

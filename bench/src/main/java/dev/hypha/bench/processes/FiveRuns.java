@@ -1,8 +1,8 @@
 package dev.hypha.bench.processes;
 
 import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.Runs;
 import dev.hypha.bench.support.Size;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -15,16 +15,11 @@ public final class FiveRuns {
     }
 
     public static void compare(String what, Callable<Double> ours, Callable<Double> baseline) throws Exception {
-        List<Double> own = new ArrayList<>();
-        List<Double> other = new ArrayList<>();
-        int warmUps = Size.of(3, 0);
-        int runs = warmUps + Size.of(5, 1);
-        while (own.size() < runs) {
-            own.add(ours.call());
-            other.add(baseline.call());
+        for (int warmUp = 0; warmUp < Size.of(3, 0); warmUp++) {
+            var _ = ours.call();
+            var _ = baseline.call();
         }
-        double first = Figures.median(own.subList(warmUps, runs));
-        double second = Figures.median(other.subList(warmUps, runs));
-        Figures.row(what, first, second, first / second);
+        Runs<Double> runs = Runs.alternate(List.of(ours, baseline), Callable::call);
+        Figures.row(what, runs.median(0, time -> time), runs.median(1, time -> time), runs.ratioTo(1, time -> time));
     }
 }

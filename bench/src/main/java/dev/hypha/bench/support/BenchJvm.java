@@ -39,10 +39,11 @@ public final class BenchJvm implements AutoCloseable {
         List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(options);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(options); // which may have another class path
         command.addAll(
                 List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-D" + Size.TINY + "=" + Size.isTiny()));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.add(main.getName());
         Stream.of(arguments).map(String::valueOf).forEach(command::add);
         return new BenchJvm(
                 main.getSimpleName() + " " + List.of(arguments),
@@ -80,6 +81,20 @@ public final class BenchJvm implements AutoCloseable {
             }
         }
         throw new IOException(name + " has ended with " + process.waitFor());
+    }
+
+    /// In the other JVM: reports that it is ready, and answers each [#ask].
+    public static void serve(Runs.Measurement<Integer, List<Double>> measurement) throws Exception {
+        answer("ready");
+        for (@Nullable String line = IO.readln(); line != null; line = IO.readln()) {
+            answer(measurement.of(Integer.valueOf(line)).toArray());
+        }
+    }
+
+    /// Lets the other JVM make the measurement with a number.
+    public List<Double> ask(int measurement) throws IOException, InterruptedException {
+        write(Integer.toString(measurement));
+        return read().stream().map(Double::valueOf).toList();
     }
 
     /// Sends a line.

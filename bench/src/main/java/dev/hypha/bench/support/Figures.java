@@ -45,7 +45,7 @@ public final class Figures {
         System.out.println("|---" + "|--:".repeat(names.length - 1) + "|");
     }
 
-    private static String text(Object cell) {
+    static String text(Object cell) {
         if (cell instanceof Double number) {
             return number.isNaN()
                     ? ""

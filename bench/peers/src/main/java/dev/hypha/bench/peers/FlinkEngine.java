@@ -36,6 +36,11 @@ public final class FlinkEngine implements FileEngine {
     }
 
     @Override
+    public boolean startsCluster() {
+        return true;
+    }
+
+    @Override
     public List<String> jvmOptions() {
         return FlinkJob.JVM_OPTIONS;
     }

@@ -16,6 +16,8 @@ import org.apache.flink.connector.file.src.FileSource;
 import org.apache.flink.connector.file.src.reader.TextLineInputFormat;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
 /// A job of Flink in this JVM that reads and writes JSON Lines with Jackson.
 public final class FlinkJob {
@@ -36,6 +38,11 @@ public final class FlinkJob {
         settings.set(RestOptions.BIND_ADDRESS, "127.0.0.1");
         settings.set(PipelineOptions.OBJECT_REUSE, true);
         flink = StreamExecutionEnvironment.createLocalEnvironment(parallelism, settings);
+    }
+
+    /// The same job for SQL.
+    public TableEnvironment tables() {
+        return StreamTableEnvironment.create(flink);
     }
 
     /// Reads the files of a folder.
