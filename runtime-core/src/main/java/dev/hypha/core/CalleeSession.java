@@ -3,12 +3,14 @@ package dev.hypha.core;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
 import dev.hypha.core.internal.frames.AvoidedFrame;
+import dev.hypha.core.internal.frames.CallRanges;
 import dev.hypha.core.internal.frames.CallersTable;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
 import dev.hypha.core.internal.frames.FactsFrame;
 import dev.hypha.core.internal.frames.FlushFrame;
 import dev.hypha.core.internal.frames.IdRing;
+import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
 import dev.hypha.spi.ValueCodec;
@@ -44,6 +46,10 @@ final class CalleeSession implements FrameHandler {
     private final Connection connection;
     private final ManagedConnection managed;
     private final Backlogs backlogs;
+
+    /// Used by the thread that performs the [ProcessorEffects].
+    final CallRanges reports;
+
     private final ChannelInlets inlets;
     private final OrphanedCalls orphans;
     private final SentFailures sentFailures = new SentFailures();
@@ -69,6 +75,7 @@ final class CalleeSession implements FrameHandler {
         this.node = node;
         this.connection = connection;
         CallersTable callers = new CallersTable(connection.peer().identity());
+        this.reports = new CallRanges(connection);
         this.managed = ManagedConnection.of(connection);
         this.backlogs = new Backlogs(connection, callers.direct());
         this.inlets = new ChannelInlets(node.channels(), connection, callers);
@@ -99,12 +106,8 @@ final class CalleeSession implements FrameHandler {
         switch (frame.type()) {
             case FrameType.SPAWN -> incoming.onSpawn(frame);
             case FrameType.CANCEL -> incoming.onCancel(frame.id(), frame.flags());
-            case FrameType.PROCEED -> {
-                @Nullable RemoteExecution execution = executions.get(frame.id());
-                if (execution != null) {
-                    StartConsent.proceed(execution);
-                }
-            }
+            case FrameType.PROCEED ->
+                StartConsent.proceed(node, executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
             case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());

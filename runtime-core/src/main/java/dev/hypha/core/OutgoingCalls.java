@@ -8,6 +8,7 @@ import dev.hypha.core.internal.caller.EncodedArguments;
 import dev.hypha.core.internal.caller.HeldBack;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.frames.CallKinds;
+import dev.hypha.core.internal.frames.CallRanges;
 import dev.hypha.core.internal.frames.Checkpoint;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
@@ -17,6 +18,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
+import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.support.Fields;
 import dev.hypha.spi.WireException;
@@ -213,12 +215,18 @@ final class OutgoingCalls {
     // ---- called by the event loop
 
     void onQueued(IncomingFrame frame) {
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        for (int each = 0, count = RangeFrame.count(frame.flags(), frame.body()); each < count; each++) {
+            onQueued(frame.id() + each, frame.flags());
+        }
+    }
+
+    private void onQueued(long id, int flags) {
+        @Nullable SpawnedCall<?> call = calls.get(id);
         if (call == null) {
             return;
         }
-        if ((frame.flags() & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
-            if ((frame.flags() & ControlFlags.QUEUED_AGAIN) == 0
+        if ((flags & ControlFlags.QUEUED_FOR_PROCESSOR) == 0) {
+            if ((flags & ControlFlags.QUEUED_AGAIN) == 0
                     ? call.wins(Event.QUEUE, link)
                     : call.wins(Event.QUEUE_AGAIN, link)) {
                 node.peers().moves().queuedThere(call, link);
@@ -246,18 +254,26 @@ final class OutgoingCalls {
     }
 
     void onStarted(IncomingFrame frame) {
-        @Nullable SpawnedCall<?> call = calls.get(frame.id());
+        CallRanges consents = new CallRanges(connection);
+        for (int each = 0, count = RangeFrame.count(frame.flags(), frame.body()); each < count; each++) {
+            onStarted(frame.id() + each, frame.flags(), consents);
+        }
+        consents.finish();
+    }
+
+    private void onStarted(long id, int flags, CallRanges consents) {
+        @Nullable SpawnedCall<?> call = calls.get(id);
         // from here on, losing the node means that the call may have run
         boolean starts = call != null && call.wins(Event.START, link);
-        if ((frame.flags() & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
+        if ((flags & ControlFlags.STARTED_AWAITS_PROCEED) == 0) {
             return;
         }
         if (call != null && starts) {
             node.balancing().stopsWaiting(call);
-            connection.send(new ControlFrame(FrameType.PROCEED, 0, frame.id()));
+            consents.add(new ControlFrame(FrameType.PROCEED, 0, id));
         } else {
             boolean isTakenBack = call != null && CallerState.phase(call.state()) == CallerState.Phase.TAKEN_BACK;
-            cancel(frame.id(), isTakenBack ? ControlFlags.CANCEL_TAKES_BACK : 0);
+            cancel(id, isTakenBack ? ControlFlags.CANCEL_TAKES_BACK : 0);
         }
     }
 

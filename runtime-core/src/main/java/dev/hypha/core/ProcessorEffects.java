@@ -56,7 +56,10 @@ final class ProcessorEffects implements Effects<Execution> {
     }
 
     private void flush() {
-        unflushed.forEach(CalleeSession::flush);
+        for (CalleeSession each : unflushed) {
+            each.reports.finish();
+            each.flush();
+        }
         unflushed.clear();
     }
 

@@ -222,10 +222,16 @@ final class Processors {
 
     /// Records that the caller of a waiting call consents to its start.
     void consented(Execution call) {
+        consented(List.of(call));
+    }
+
+    void consented(List<Execution> calls) {
         change(now -> {
-            @Nullable Ticket<Execution> ticket = call.ticket;
-            if (ticket != null) {
-                queue.consented(ticket, now);
+            for (Execution each : calls) {
+                @Nullable Ticket<Execution> ticket = each.ticket;
+                if (ticket != null) {
+                    queue.consented(ticket, now);
+                }
             }
         });
     }

@@ -3,8 +3,12 @@ package dev.hypha.core;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
 import dev.hypha.core.internal.frames.ControlFlags;
 import dev.hypha.core.internal.frames.ControlFrame;
+import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.transport.Features;
 import dev.hypha.transport.FrameType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The callee's side of the exchange before a call starts that its caller takes for queued: STARTED, then PROCEED.
 final class StartConsent {
@@ -21,7 +25,7 @@ final class StartConsent {
             if (call.adopted) {
                 proceed(call);
             } else {
-                send(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, false);
+                send(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED);
             }
         }
     }
@@ -37,11 +41,28 @@ final class StartConsent {
         }
     }
 
+    /// The same for a range of calls. Those that wait for a processor change its queue once.
+    static void proceed(NodeParts node, IdRing<RemoteExecution> calls, long first, int count) {
+        List<Execution> forProcessor = new ArrayList<>(count);
+        for (int each = 0; each < count; each++) {
+            @Nullable RemoteExecution call = calls.get(first + each);
+            if (call != null && call.state().waitsFor(Wait.PROCESSOR)) {
+                call.startTold = true;
+                forProcessor.add(call);
+            } else if (call != null) {
+                proceed(call);
+            }
+        }
+        if (!forProcessor.isEmpty()) {
+            node.executions().processors().consented(forProcessor);
+        }
+    }
+
     static void returnForProcessor(RemoteExecution call) {
         call.waitTold =
                 call.session().knows(Features.PROCESSORS) && !call.session().isClosed();
         if (call.waitTold) {
-            send(call, FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, true);
+            sendWithOthers(call, FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR);
         }
     }
 
@@ -57,7 +78,7 @@ final class StartConsent {
         if (!call.waitTold) {
             call.node.executions().processors().consented(call);
         } else if (!call.session().isClosed()) {
-            send(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, true);
+            sendWithOthers(call, FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED);
         } else if (call.detached()) { // the end of the session cancels the others
             call.session().orphans().add(call);
         }
@@ -69,12 +90,16 @@ final class StartConsent {
             call.startTold = call.seenRunning;
             call.seenRunning = true;
             if (call.startTold) {
-                send(call, FrameType.STARTED, 0, false);
+                send(call, FrameType.STARTED, 0);
             }
         }
     }
 
-    private static void send(RemoteExecution call, byte type, int flags, boolean mayWait) {
-        call.session().connection().send(new ControlFrame(type, flags, call.callId(), mayWait));
+    private static void send(RemoteExecution call, byte type, int flags) {
+        call.session().connection().send(new ControlFrame(type, flags, call.callId()));
+    }
+
+    private static void sendWithOthers(RemoteExecution call, byte type, int flags) {
+        call.session().reports.add(new ControlFrame(type, flags, call.callId(), true));
     }
 }

@@ -23,6 +23,7 @@ import dev.hypha.core.internal.frames.LogEntries;
 import dev.hypha.core.internal.frames.NestedFrame;
 import dev.hypha.core.internal.frames.OutcomeFrame;
 import dev.hypha.core.internal.frames.ProgressFrame;
+import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
@@ -133,6 +134,7 @@ enum GoldenCallFrame {
     STARTED(new ControlFrame(FrameType.STARTED, 0, 9), null),
     STARTED_AWAITING(new ControlFrame(FrameType.STARTED, ControlFlags.STARTED_AWAITS_PROCEED, 9), null),
     PROCEED(new ControlFrame(FrameType.PROCEED, 0, 9), null),
+    PROCEED_RANGE(new RangeFrame(new ControlFrame(FrameType.PROCEED, 0, 9), 300), 300),
     CANCEL(new ControlFrame(FrameType.CANCEL, 0, 9), null),
     CANCEL_EXPIRED(new ControlFrame(FrameType.CANCEL, ControlFlags.CANCEL_EXPIRED, 9), null),
     NESTED_REMAIN(new NestedFrame(9, true), null),
@@ -224,6 +226,7 @@ enum GoldenCallFrame {
             case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
+            case PROCEED_RANGE -> RangeFrame.count(flags, in);
             case CANCEL_EXPIRED, NESTED_REMAIN, NESTED_ENDED, BACKLOG, VOTE -> null;
             case QUEUED_FOR_PROCESSOR, QUEUED_AGAIN, ROOM_PROCESSOR, ROOM_STUCK, ROOM_RECOVERED -> null;
             case QUEUED, STARTED, STARTED_AWAITING, PROCEED, CANCEL, GOAWAY, GOAWAY_SETTLED, GOAWAY_CUTS_OFF -> null;

@@ -60,10 +60,14 @@ public final class Features {
     /// The workers of a graph job can compare what they have loaded.
     public static final long GRAPH_FINGERPRINTS = 1 << 19;
 
+    /// QUEUED, STARTED and PROCEED may name a range of calls.
+    public static final long CALL_RANGES = 1 << 20;
+
     /// All features that this version supports.
     public static final long ALL = TRACE_CONTEXT
             | OFFERS
             | NAMES
+            | CALL_RANGES
             | KINDS
             | MESSAGES
             | AVOIDANCE
