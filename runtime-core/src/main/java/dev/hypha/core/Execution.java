@@ -225,12 +225,21 @@ abstract class Execution
         }
     }
 
-    /// Runs the call on a new thread.
+    /// Runs the call on another thread.
     final void start() {
+        if (PooledInvocation.follows(this)) {
+            run();
+        } else {
+            startThread(this);
+        }
+    }
+
+    /// Waits for memory if it must, because the call has a slot, and is in no queue.
+    static void startThread(Runnable work) {
         try {
-            THREADS.newThread(this).start();
+            THREADS.newThread(work).start();
         } catch (OutOfMemoryError e) {
-            ErrorGuard.untilMemory(() -> THREADS.newThread(this).start()); // it has a slot, and is in no queue
+            ErrorGuard.untilMemory(() -> THREADS.newThread(work).start());
         }
     }
 

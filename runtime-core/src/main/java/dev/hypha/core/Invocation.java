@@ -5,7 +5,6 @@ import dev.hypha.ThrowableData;
 import dev.hypha.core.internal.bridge.CrowdedHeap;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.FunctionFrames;
-import dev.hypha.core.internal.callee.PooledThread;
 import dev.hypha.core.internal.callee.Stages;
 import dev.hypha.core.internal.hosting.FunctionInterceptor;
 import dev.hypha.core.internal.inspection.CallRecorder;
@@ -14,9 +13,11 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.ProcessFunction;
 import dev.hypha.spi.TaskBinding;
 import dev.hypha.spi.internal.ErrorGuard;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the function of an [Execution] on this or a pooled thread, and hands its outcome to the [Endings].
+/// Runs the function of an [Execution] on this thread or in a [PooledInvocation], and hands its outcome to the
+/// [Endings].
 final class Invocation {
 
     static final FunctionFrames FRAMES = new FunctionFrames(Invocation.class);
@@ -29,9 +30,9 @@ final class Invocation {
     static void run(Execution call) {
         try {
             if (call.function().declaredOptions().hasPooledThreads()) {
-                runPooled(call);
+                PooledInvocation.start(call);
             } else if (call.node.executions().processors().admits(call)) {
-                runOn(Thread.currentThread(), call);
+                runHere(call);
             }
         } catch (CallRefusedException e) {
             Endings.fail(call, e.failure());
@@ -40,43 +41,20 @@ final class Invocation {
         }
     }
 
-    /// Only the function runs on the pooled thread. So a call that waits for its turn, or for its caller, holds
-    /// none.
-    private static void runPooled(Execution call) {
-        Processors processors = call.node.executions().processors();
-        Runnable uncount = processors.countDelegation(call.profile()); // first: no carriers limit a first batch
-        try {
-            if (processors.admits(call)) {
-                PooledThread pooled = call.node.pools().borrow(call);
-                try {
-                    runOn(pooled, call);
-                } finally {
-                    pooled.release(call);
-                }
-            }
-        } finally {
-            uncount.run();
-        }
-    }
-
-    private static void runOn(Thread thread, Execution call) {
-        if (!call.begin(thread)) {
-            Endings.fail(call, Stops.failure(call, false));
-        } else if (CallRecorder.timesCalls()) {
-            CallRecorder.run(call, () -> runFunction(call));
+    private static void runHere(Execution call) {
+        if (call.begin(Thread.currentThread())) {
+            Consumer<String> recording = CallRecorder.begin(call);
+            recording.accept(conclude(call, invokeObserved(call)));
         } else {
-            String unusedOutcome = runFunction(call);
+            Endings.fail(call, Stops.failure(call, false));
         }
     }
 
-    /// Runs the function, and reports the outcome. The thread is no longer bound to the call then, because code that
+    /// Reports the outcome of [#invokeObserved]. The thread is no longer bound to the call then, because code that
     /// depends on the outcome may run here, and is not part of the call.
     ///
     /// @return the name of the outcome in recordings
-    static String runFunction(Execution call) {
-        @Nullable
-        Object returned =
-                call.thread() instanceof PooledThread pooled ? invokePooled(call, pooled) : invokeObserved(call);
+    static String conclude(Execution call, @Nullable Object returned) {
         if (Stops.discardsResult(call)) {
             return Endings.end(call, null, Stops.failure(call, false));
         }
@@ -115,16 +93,7 @@ final class Invocation {
                 call.node());
     }
 
-    private static @Nullable Object invokePooled(Execution call, PooledThread pooled) {
-        try {
-            return pooled.call(() -> invokeObserved(call));
-        } finally {
-            pooled.release(call); // before the outcome, which may bring the next call
-            Sampling.makeRoom(call);
-        }
-    }
-
-    private static @Nullable Object invokeObserved(Execution call) {
+    static @Nullable Object invokeObserved(Execution call) {
         @Nullable ExecutionObserver observer = call.observer();
         if (observer == null) {
             return invokeNamed(call);

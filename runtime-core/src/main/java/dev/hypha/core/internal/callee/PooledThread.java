@@ -1,13 +1,15 @@
 package dev.hypha.core.internal.callee;
 
+import dev.hypha.spi.internal.ErrorGuard;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A thread of a [ThreadPool]. It belongs to one call at a time, and gets only the interrupts of that call.
 public final class PooledThread extends Thread {
+    private static final ErrorGuard GUARD = new ErrorGuard("a pooled thread");
+
     private final ThreadPool pool;
     private final Duration idleMax;
 
@@ -16,24 +18,8 @@ public final class PooledThread extends Thread {
 
     private @Nullable Object owner;
     private boolean ownerInterrupted;
-    private volatile @Nullable Job job;
+    private volatile @Nullable Runnable job;
     private volatile boolean retired;
-
-    /// Its fields are published by the end of the job, which needs no memory.
-    private static final class Job {
-        final Thread waiter = Thread.currentThread();
-        final Supplier<@Nullable Object> work;
-
-        @Nullable
-        Object result;
-
-        @Nullable
-        Throwable thrown;
-
-        Job(Supplier<@Nullable Object> work) {
-            this.work = work;
-        }
-    }
 
     PooledThread(ThreadPool pool, String name, Duration idleMax) {
         super(null, null, name, 0, false);
@@ -49,20 +35,12 @@ public final class PooledThread extends Thread {
         }
     }
 
-    /// Runs the owner's work on this thread, and waits for it however long it takes.
-    public @Nullable Object call(Supplier<@Nullable Object> work) {
-        Job given = new Job(work);
-        job = given;
-        LockSupport.unpark(this);
-        while (job != null) {
-            LockSupport.park(this);
+    /// Gives this thread the work of its owner, and does not wait. The work of the last owner may be the caller.
+    public void execute(Runnable work) {
+        job = work;
+        if (!equals(Thread.currentThread())) {
+            LockSupport.unpark(this);
         }
-        if (given.thrown instanceof Error e) {
-            throw e;
-        } else if (given.thrown instanceof RuntimeException e) {
-            throw e;
-        }
-        return given.result;
     }
 
     /// Interrupts the work of a call, also if that has not begun. Does nothing once the call has released the
@@ -111,24 +89,22 @@ public final class PooledThread extends Thread {
     }
 
     private void runJob() {
-        Job given = Objects.requireNonNull(job);
+        Runnable work = Objects.requireNonNull(job);
+        job = null;
         String name = getName();
-        try {
-            synchronized (lock) {
-                boolean unusedFlag = Thread.interrupted();
-                if (ownerInterrupted) {
-                    interrupt();
-                }
+        synchronized (lock) {
+            boolean unusedFlag = Thread.interrupted();
+            if (ownerInterrupted) {
+                interrupt();
             }
-            given.result = given.work.get();
+        }
+        try {
+            work.run();
             if (!getName().equals(name)) {
                 setName(name);
             }
         } catch (RuntimeException | Error e) {
-            given.thrown = e;
-        } finally {
-            job = null;
-            LockSupport.unpark(given.waiter);
+            GUARD.failed(e); // the thread may belong to the next call already
         }
     }
 }

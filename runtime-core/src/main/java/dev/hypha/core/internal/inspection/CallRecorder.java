@@ -6,7 +6,7 @@ import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.internal.NodeLog;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Records calls in the JDK's flight recorder while a recording wants them. Otherwise it costs nothing, because the
@@ -35,7 +35,7 @@ public final class CallRecorder {
     private CallRecorder() {}
 
     /// Whether a recording wants any calls.
-    public static boolean timesCalls() {
+    private static boolean timesCalls() {
         return isOn() || (PRESENT && SlowCallEvent.PROBE.isEnabled());
     }
 
@@ -44,10 +44,14 @@ public final class CallRecorder {
         return PRESENT && CallEvent.PROBE.isEnabled();
     }
 
-    /// Runs the function of an execution, and records the call.
+    /// Begins to time the function of an execution.
     ///
-    /// @param function returns the name of the outcome
-    public static <C extends TaskContext & Recorded> void run(C execution, Supplier<String> function) {
+    /// @return takes the name of the outcome, and records the call
+    public static <C extends TaskContext & Recorded> Consumer<String> begin(C execution) {
+        return timesCalls() ? beginEvents(execution) : _ -> {};
+    }
+
+    private static <C extends TaskContext & Recorded> Consumer<String> beginEvents(C execution) {
         CallEvent event = new CallEvent();
         SlowCallEvent slow = new SlowCallEvent();
         boolean isWanted = isOn();
@@ -59,17 +63,18 @@ public final class CallRecorder {
                             "the flight recording has only slow calls, as dev.hypha.SlowCall; for all calls, start it with +dev.hypha.Call#enabled=true");
         }
         slow.begin();
-        String outcome = function.get();
-        slow.end();
-        if (isWanted) {
-            event.end();
-        }
-        if (isWanted && event.shouldCommit()) {
-            commit(event, execution, outcome);
-        }
-        if (slow.shouldCommit()) {
-            commit(slow, execution, outcome);
-        }
+        return outcome -> {
+            slow.end();
+            if (isWanted) {
+                event.end();
+            }
+            if (isWanted && event.shouldCommit()) {
+                commit(event, execution, outcome);
+            }
+            if (slow.shouldCommit()) {
+                commit(slow, execution, outcome);
+            }
+        };
     }
 
     /// Records a call that has ended without running.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,12 +16,18 @@ class ThreadPoolTest {
         ThreadPool pool = new ThreadPool("pooled", Duration.ofHours(1));
         PooledThread thread = pool.borrow("first");
         thread.interruptFor("first");
-        assertEquals(true, thread.call(thread::isInterrupted));
+        assertEquals(
+                true,
+                CompletableFuture.supplyAsync(thread::isInterrupted, thread::execute)
+                        .join());
         thread.release("first");
 
         assertSame(thread, pool.borrow("second"));
         thread.interruptFor("first");
-        assertEquals(false, thread.call(thread::isInterrupted));
+        assertEquals(
+                false,
+                CompletableFuture.supplyAsync(thread::isInterrupted, thread::execute)
+                        .join());
         pool.close();
         thread.release("second");
         thread.join();
@@ -33,7 +40,10 @@ class ThreadPoolTest {
         PooledThread idle = pool.borrow("second");
         idle.release("second");
         idle.join();
-        assertSame(borrowed, borrowed.call(Thread::currentThread));
+        assertSame(
+                borrowed,
+                CompletableFuture.supplyAsync(Thread::currentThread, borrowed::execute)
+                        .join());
         borrowed.release("first");
     }
 }
