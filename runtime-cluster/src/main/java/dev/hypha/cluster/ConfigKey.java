@@ -59,7 +59,7 @@ enum ConfigKey {
     COORDINATION_PROPOSAL_TIMEOUT("coordination.proposal-timeout", Kind.DURATION, "10s"),
     COORDINATION_ELECTION_TIMEOUT("coordination.election-timeout", Kind.DURATION, "1s"),
     COORDINATION_BATCH_SIZE("coordination.batch-size", Kind.NUMBER, "256"),
-    COORDINATION_SNAPSHOT_BYTES("coordination.snapshot-bytes", Kind.NUMBER, "16000000"),
+    COORDINATION_SNAPSHOT_BYTES("coordination.snapshot-bytes", Kind.SIZE, "16000000"),
     COORDINATION_CHECK_PERIOD("coordination.check-period", Kind.DURATION, "60s"),
     COORDINATION_REPLACE_AFTER("coordination.replace-after", Kind.DURATION, "300s"),
     METRICS_LISTEN("metrics.listen", Kind.TEXT, "off"),

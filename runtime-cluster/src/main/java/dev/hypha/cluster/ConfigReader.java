@@ -98,7 +98,7 @@ final class ConfigReader {
             boolean isMemory = NeedResources.isMemory(name);
             try {
                 String text = setting.single().replace("_", "");
-                long amount = isMemory && !text.matches("\\d+") ? MemorySizes.parse(text) : Long.parseLong(text);
+                long amount = isMemory ? MemorySizes.parseBytes(text) : Long.parseLong(text);
                 if (amount >= 0) {
                     resources.put(name, amount);
                     return;
@@ -297,6 +297,16 @@ final class ConfigReader {
                 throw new IllegalArgumentException("out of range");
             }
             return number;
+        });
+    }
+
+    long size(ConfigKey key, long min, long max) {
+        return value(key, "a size such as 16MB, from " + min + " to " + max + " bytes", text -> {
+            long bytes = MemorySizes.parseBytes(text);
+            if (bytes < min || bytes > max) {
+                throw new IllegalArgumentException("out of range");
+            }
+            return bytes;
         });
     }
 

@@ -142,7 +142,7 @@ final class CoordinationReader {
         put(COORDINATION_GROUPS, reader.number(COORDINATION_GROUPS, 1, 256));
         put(COORDINATION_REPLICAS, reader.number(COORDINATION_REPLICAS, 1, 9));
         put(COORDINATION_BATCH_SIZE, reader.number(COORDINATION_BATCH_SIZE, 1, 10_000));
-        put(COORDINATION_SNAPSHOT_BYTES, reader.number(COORDINATION_SNAPSHOT_BYTES, 100_000, Integer.MAX_VALUE));
+        put(COORDINATION_SNAPSHOT_BYTES, reader.size(COORDINATION_SNAPSHOT_BYTES, 100_000, Integer.MAX_VALUE));
         put(COORDINATION_ELECTION_TIMEOUT, reader.duration(COORDINATION_ELECTION_TIMEOUT, Duration.ofMillis(100)));
         put(COORDINATION_CHECK_PERIOD, reader.duration(COORDINATION_CHECK_PERIOD, Duration.ofSeconds(1)));
         put(COORDINATION_REPLACE_AFTER, reader.duration(COORDINATION_REPLACE_AFTER, Duration.ofSeconds(1)));

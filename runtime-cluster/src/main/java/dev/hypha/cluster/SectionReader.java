@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.cluster.Settings.Setting;
 import dev.hypha.spi.internal.DeclaredKey;
@@ -94,7 +95,8 @@ final class SectionReader implements Section {
             case LIST -> Optional.of(String.join(",", Settings.split(setting.values())));
             case FLAG, SWITCH -> reader.parse(setting, text, "true or false", ConfigReader::truth);
             case NUMBER -> reader.parse(setting, text, "a whole number", it -> Long.parseLong(it.replace("_", "")));
-            case DURATION -> reader.parse(setting, text, "a duration such as 500ms, 5s, 2m or PT5S", Durations::parse);
+            case SIZE -> reader.parse(setting, text, "a size such as 500MB or 1.5GB", MemorySizes::parseBytes);
+case DURATION -> reader.parse(setting, text, "a duration such as 500ms, 5s, 2m or PT5S", Durations::parse);
             case PATH ->
                 namesBucket(key, text) ? Optional.of(text) : reader.parse(setting, text, "a path", settings::path);
         };

@@ -24,6 +24,8 @@ public record DeclaredKey(String text, Kind kind, String defaultText, String des
         SWITCH,
         /// A whole number that fits into a `long`, without underscores.
         NUMBER,
+        /// A size such as `1.5GB`, as a whole number of bytes.
+        SIZE,
         /// A duration, in ISO 8601.
         DURATION,
         /// A path of this machine, with variables and `~` expanded.

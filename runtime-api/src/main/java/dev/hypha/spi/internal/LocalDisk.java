@@ -1,5 +1,7 @@
 package dev.hypha.spi.internal;
 
+import java.util.Map;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,11 @@ public final class LocalDisk {
     /// containers and distributions, `/tmp` is memory.
     public static Path defaultFolder() {
         return choose(Path.of(System.getProperty("java.io.tmpdir")), Path.of("/var/tmp"), LocalDisk::isMemory);
+    }
+
+    /// The folder that a key names, or else the [#defaultFolder].
+    public static Path folder(Map<String, String> values, DeclaredKey key) {
+        return Optional.ofNullable(values.get(key.text())).map(Path::of).orElseGet(LocalDisk::defaultFolder);
     }
 
     static Path choose(Path temporary, Path other, Predicate<Path> isMemory) {

@@ -81,7 +81,7 @@ class KeyFilesTest {
         property.put(
                 "type",
                 switch (key.kind()) {
-                    case TEXT, PATH -> "java.lang.String";
+                    case TEXT, PATH, SIZE -> "java.lang.String";
                     case FLAG, SWITCH -> "java.lang.Boolean";
                     case NUMBER -> "java.lang.Long";
                     case DURATION -> "java.time.Duration";

@@ -1,6 +1,6 @@
 package dev.hypha.cli.internal.sql;
 
-import dev.hypha.cli.internal.support.ByteSize;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.cli.internal.support.ClusterCommand;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.Surroundings;
@@ -110,7 +110,7 @@ final class SqlCommand extends ClusterCommand {
     }
 
     private static OptionalLong bytes(@Nullable String size) {
-        return size == null ? OptionalLong.empty() : OptionalLong.of(ByteSize.parse(size));
+        return size == null ? OptionalLong.empty() : OptionalLong.of(MemorySizes.parseBytes(size));
     }
 
     /// The engine starts while the command connects, because each takes about half a second.

@@ -1,6 +1,6 @@
 package dev.hypha.cli.internal.unit;
 
-import dev.hypha.cli.internal.support.ByteSize;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.wasm.WasmOptions;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ final class ModuleOptions {
     /// @param base the folder of relative paths
     WasmOptions options(Path base) {
         WasmOptions options = WasmOptions.DEFAULT;
-        options = memory.map(ByteSize::parse).map(options::memory).orElse(options);
-        options = output.map(ByteSize::parse).map(options::output).orElse(options);
+        options = memory.map(MemorySizes::parseBytes).map(options::memory).orElse(options);
+        options = output.map(MemorySizes::parseBytes).map(options::output).orElse(options);
         options = time.map(ClientOptions::duration).map(options::time).orElse(options);
         options = fuel.map(options::metered).orElse(options);
         return folder.map(base::resolve).map(options::folder).orElse(options);

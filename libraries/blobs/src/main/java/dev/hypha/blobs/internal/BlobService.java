@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal;
 
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
@@ -65,8 +66,7 @@ public final class BlobService implements NodeService {
         this.node = node;
         LongAdder received = new LongAdder();
         workers = new Workers(node);
-        files = new BlobFiles(Path.of(
-                node.settings().getOrDefault(BlobsLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))));
+        files = new BlobFiles(LocalDisk.folder(node.settings(), BlobsLibrary.FOLDER));
         long begun = System.nanoTime();
         leases = new Leases(
                 files,

@@ -37,7 +37,7 @@ public final class DurableLibrary implements Library {
             "Whether a worker runs at most half as many durable calls as the application's pool has connections.");
     static final DeclaredKey WAITING_BYTES = new DeclaredKey(
             "durable.waiting-bytes",
-            Kind.NUMBER,
+            Kind.SIZE,
             "",
             "The heap that waiting parents may take; by default a quarter of it.");
     static final DeclaredKey LEASE = new DeclaredKey(

@@ -1,5 +1,6 @@
 package dev.hypha.durable.internal;
 
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.Section;
@@ -47,11 +48,12 @@ public final class GivenKeys implements Section {
             switch (key.kind()) {
                 case NUMBER ->
                     values.put(key.text(), Long.valueOf(text.replace("_", "")).toString());
-                case DURATION -> values.put(key.text(), Durations.parse(text).toString());
+                case SIZE -> values.put(key.text(), Long.toString(MemorySizes.parseBytes(text)));
+case DURATION -> values.put(key.text(), Durations.parse(text).toString());
                 default -> typed(key.text()).ifPresent(value -> values.put(key.text(), value));
             }
         } catch (IllegalArgumentException e) {
-            refuseValue(key, key.kind() == DeclaredKey.Kind.NUMBER ? "a whole number" : "a duration such as 5s or 7d");
+            refuseValue(key, switch (key.kind()) { case NUMBER -> "a whole number"; case SIZE -> "a size such as 500MB"; default -> "a duration such as 5s or 7d"; });
         }
     }
 

@@ -34,11 +34,11 @@ public final class SqlLibrary implements Library {
             "2",
             "How many own queries run at once, and how many parts of others' queries.");
     static final DeclaredKey MEMORY_BYTES = new DeclaredKey(
-            "sql.memory-bytes", Kind.NUMBER, "2000000000", "How much memory the process of one query may use.");
+            "sql.memory-bytes", Kind.SIZE, "2000000000", "How much memory the process of one query may use.");
     static final DeclaredKey DISK_BYTES = new DeclaredKey(
-            "sql.disk-bytes", Kind.NUMBER, "20000000000", "How much one query may write to temporary files.");
+            "sql.disk-bytes", Kind.SIZE, "20000000000", "How much one query may write to temporary files.");
     static final DeclaredKey FOLDER = new DeclaredKey(
-            "sql.folder", Kind.PATH, "", "Where temporary files of queries are; by default in java.io.tmpdir.");
+            "sql.folder", Kind.PATH, "", "Where temporary files of queries are; by default a temporary folder on a disk.");
 
     public static final DeclaredMetric QUERIES = DeclaredMetric.counter(
             "hypha.sql.queries", "{query}", "Queries, and parts of others' queries, that have run on this node.");

@@ -1,5 +1,6 @@
 package dev.hypha.sql.internal;
 
+import dev.hypha.spi.internal.LocalDisk;
 import com.sun.management.OperatingSystemMXBean;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Section;
@@ -50,7 +51,7 @@ public record SqlSettings(
                 (int) number(values, SqlLibrary.ENGINES),
                 memoryBytes(values),
                 number(values, SqlLibrary.DISK_BYTES),
-                Path.of(values.getOrDefault(SqlLibrary.FOLDER.text(), System.getProperty("java.io.tmpdir"))));
+                LocalDisk.folder(values, SqlLibrary.FOLDER));
     }
 
     /// The default is too much for a small machine or container.

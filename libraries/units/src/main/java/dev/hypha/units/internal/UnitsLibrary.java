@@ -24,7 +24,7 @@ public final class UnitsLibrary implements Library {
     static final DeclaredKey FOLDER = new DeclaredKey(
             "units.folder", Kind.PATH, "", "Where the worker keeps units over restarts; by default nowhere.");
     static final DeclaredKey DISK_BYTES = new DeclaredKey(
-            "units.disk-bytes", Kind.NUMBER, "5000000000", "How much the files of all versions may take.");
+            "units.disk-bytes", Kind.SIZE, "5000000000", "How much the files of all versions may take.");
     static final DeclaredKey KEEP_LOADED = new DeclaredKey(
             "units.keep-loaded",
             Kind.DURATION,

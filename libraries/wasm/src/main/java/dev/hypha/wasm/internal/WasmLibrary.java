@@ -16,7 +16,7 @@ public final class WasmLibrary implements Library {
             "wasm.threads", Kind.NUMBER, "0", "How many WebAssembly calls run at once; 0 for one on each processor.");
     static final DeclaredKey MEMORY_BYTES = new DeclaredKey(
             "wasm.memory-bytes",
-            Kind.NUMBER,
+            Kind.SIZE,
             "536870912",
             "The most memory and output together that a module's deployment may allow for one call.");
 

@@ -1,5 +1,7 @@
 package dev.hypha.storage.s3.internal;
 
+import dev.hypha.spi.MemorySizes;
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.ObjectCopies;
@@ -76,7 +78,7 @@ final class ObjectCache {
     }
 
     private synchronized List<Copy> reserve(List<StoredObject> objects) throws IOException {
-        long limit = Long.parseLong(settings.text(S3Library.CACHE_BYTES));
+        long limit = MemorySizes.parseBytes(settings.text(S3Library.CACHE_BYTES));
         Set<StoredObject> needed = new HashSet<>(objects);
         copies.values().stream().filter(each -> each.users > 0).forEach(each -> needed.add(each.object));
         long bytes = needed.stream().mapToLong(StoredObject::size).sum();
@@ -110,7 +112,7 @@ final class ObjectCache {
     private Path folder() throws IOException {
         if (folder == null) {
             Path parent = settings.path(S3Library.CACHE_FOLDER)
-                    .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
+                    .orElseGet(LocalDisk::defaultFolder);
             folder = NodeFolder.create(Files.createDirectories(parent).toRealPath(), ObjectCopies.FOLDER);
             Runtime.getRuntime().addShutdownHook(new Thread(folder::close));
         }

@@ -42,7 +42,7 @@ public final class S3Library implements Library {
             "",
             "Where queries and graph jobs keep copies of objects; by default the folder of temporary files.");
     static final DeclaredKey CACHE_BYTES =
-            new DeclaredKey("s3.cache-bytes", Kind.NUMBER, "10000000000", "The most bytes of those copies.");
+            new DeclaredKey("s3.cache-bytes", Kind.SIZE, "10000000000", "The most bytes of those copies.");
 
     /// For [java.util.ServiceLoader].
     public S3Library() {}

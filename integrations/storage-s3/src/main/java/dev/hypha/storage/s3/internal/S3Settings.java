@@ -1,5 +1,6 @@
 package dev.hypha.storage.s3.internal;
 
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.Loopback;
@@ -84,7 +85,7 @@ public record S3Settings(Map<String, String> values) {
         }
         return switch (key.kind()) {
             case FLAG -> unless(text.matches("(?i)true|false|yes|no|on|off"), "true or false");
-            case NUMBER -> unless(text.matches("[1-9][0-9]{0,17}"), "a positive number of bytes");
+            case SIZE -> unless(isPositiveSize(text), "a positive size such as 10GB");
             case DURATION -> unless(hasTimeout(), "a duration from 1ms to 1h");
             case TEXT -> unless(text.matches("[\\w-]+"), "a name such as eu-central-1");
             default -> Optional.empty();
@@ -105,6 +106,14 @@ public record S3Settings(Map<String, String> values) {
                     "an address with https, unless s3.insecure is true");
         } catch (IllegalArgumentException e) {
             return Optional.of(form);
+        }
+    }
+
+    private static boolean isPositiveSize(String text) {
+        try {
+            return MemorySizes.parseBytes(text) > 0;
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 
