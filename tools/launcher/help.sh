@@ -2,12 +2,28 @@
 # The help texts of ./hypha and of the commands that Main does not have, some of which the archive's bin/hypha prints
 # too. Those of Main are in commands.sh.
 
-# Prints a line for each command that this launcher has.
+# Prints the commands that this launcher has, in the groups of the manual. Any that no group names is a library's.
 list_commands() {
-    local name rest
-    describe_commands | while read -r name rest; do
-        ! is_command "$name" || printf '  %-13s %s\n' "$name" "$rest"
+    local start='quickstart run dev sample install docs completion' calls='task fn top value'
+    local operate='node console alerts ca cert policy cache' internals='bench soak trial simulate lab'
+    local libraries='' name
+    for name in $COMMANDS; do
+        [[ " $start $calls $operate $internals " == *" $name "* ]] || libraries+=" $name"
     done
+    list_group Start "$start"
+    list_group Calls "$calls"
+    list_group Libraries "$libraries"
+    list_group Operate "$operate"
+    list_group Internals "$internals"
+    printf 'Example, a worker for your functions:\n    hypha node --listen tcp://127.0.0.1:7101 --class-path shop.jar\n'
+}
+
+list_group() {
+    local name rest lines
+    lines="$(describe_commands | while read -r name rest; do
+        [[ " $2 " != *" $name "* ]] || ! is_command "$name" || printf '  %-13s %s\n' "$name" "$rest"
+    done)"
+    [[ -z "$lines" ]] || printf '%s:\n%s\n\n' "$1" "$lines"
 }
 
 describe_commands() {
@@ -39,7 +55,7 @@ command_help() {
 # Prints the option that the launchers take themselves, if it matters for a page of help such as job.submit.
 class_path_help() {
     case "$1" in
-        node | console | *.submit)
+        console | *.submit)
             printf '%s\n' '' 'More jars, with your functions and programs:' \
                 "      --class-path JARS   Separated as in a Java class path." \
                 "      --class-path-first JARS" \
