@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import java.util.stream.Collectors;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.core.NodeOptions;
@@ -169,7 +170,8 @@ public record ClusterConfig(
         private static final Set<String> OF_THE_PROGRAM = Set.of(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
                 ConfigKey.EXIT_WHEN_STUCK_FOR.text(),
-                ConfigKey.REPLICA.text(),
+                ConfigKey.QUORUM_MEMBERS.text(),
+ConfigKey.REPLICA.text(),
                 ConfigKey.SLOW_START.text(),
                 ConfigKey.NODE_SETUPS.text(),
                 ConfigKey.LOG_CONTEXT_KEYS.text(),
@@ -244,6 +246,16 @@ public record ClusterConfig(
     List<String> logContextKeys() {
         @Nullable String keys = observation.settings().get(ConfigKey.LOG_CONTEXT_KEYS.text());
         return keys == null ? List.of() : List.of(keys.split(",", -1));
+    }
+
+    /// The workers that count for a quorum.
+    ///
+    /// @return the value of `quorum-members`; empty if all count
+    public Set<NodeId> quorumMembers() {
+        return Stream.ofNullable(observation.settings().get(ConfigKey.QUORUM_MEMBERS.text()))
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(NodeId::new)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /// The version of the application, which operators see.

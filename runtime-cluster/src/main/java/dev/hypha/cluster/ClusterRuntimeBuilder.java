@@ -1,5 +1,7 @@
 package dev.hypha.cluster;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.checkpoint.CheckpointStore;
@@ -151,6 +153,15 @@ public final class ClusterRuntimeBuilder {
     /// @return this
     public ClusterRuntimeBuilder clusterSize(int workers) {
         settings.clusterSize(workers);
+        return this;
+    }
+
+    /// Lets only some workers count for a quorum, so that the loss of others fences nobody. Give all workers the same.
+    ///
+    /// @param names none, the default, if all workers count
+    /// @return this
+    public ClusterRuntimeBuilder quorumMembers(String... names) {
+        settings.quorumMembers = Stream.of(names).map(NodeId::new).collect(Collectors.toUnmodifiableSet());
         return this;
     }
 

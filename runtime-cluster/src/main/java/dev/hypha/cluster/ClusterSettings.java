@@ -63,6 +63,7 @@ final class ClusterSettings {
     final List<Supplier<Discovery>> discovery = new ArrayList<>();
     FencingPolicy fencing = FencingPolicy.AUTO;
     int clusterSize;
+Set<NodeId> quorumMembers = Set.of();
     MembershipOptions membership = MembershipOptions.DEFAULT;
     final Map<String, String> labels = new LinkedHashMap<>();
     final List<Taint> taints = new ArrayList<>();
@@ -143,7 +144,8 @@ final class ClusterSettings {
         network.discovery().forEach(way -> discovery.add(way::create));
         fencing = config.fencing().policy();
         clusterSize(config.fencing().clusterSize());
-        insecure = network.insecure();
+        if (!config.quorumMembers().isEmpty()) { quorumMembers = config.quorumMembers(); }
+insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
         exitWhenStuckFor = config.exitWhenStuckFor().or(() -> exitWhenStuckFor);
         slowStart = slowStart && config.slowStart();
@@ -195,7 +197,10 @@ final class ClusterSettings {
             throw contradiction("coordination.algorithm is single, but the node has peers, and each would have locks"
                     + " of its own; name one node in coordination.members, or use raft");
         }
-        if (security != null && insecure) {
+        if (!quorumMembers.isEmpty() && fencing != FencingPolicy.AUTO && fencing != FencingPolicy.QUORUM) {
+throw contradiction("quorum-members has no effect with the fencing " + fencing + "; remove one of them");
+}
+if (security != null && insecure) {
             throw contradiction("insecure allows plaintext, but a certificate is configured; remove one of them");
         }
     }

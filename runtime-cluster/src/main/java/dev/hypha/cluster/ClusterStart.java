@@ -1,5 +1,8 @@
 package dev.hypha.cluster;
 
+import java.util.LinkedHashMap;
+import dev.hypha.NodeId;
+import java.util.Set;
 import dev.hypha.NodeFacts;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.codec.CatalogueSet;
@@ -96,7 +99,8 @@ record ClusterStart(
     /// @param times of the membership protocol
     /// @param fencing which part of a divided cluster continues as before
     /// @param clusterSize how many workers there are, 0 if that is not fixed
-    record Society(MembershipOptions times, FencingPolicy fencing, int clusterSize) {}
+    /// @param members the workers that count for a quorum; empty if all do
+    record Society(MembershipOptions times, FencingPolicy fencing, int clusterSize, Set<NodeId> members) {}
 
     /// Starts a node with the settings of a builder.
     static ClusterRuntime start(ClusterSettings settings) {
@@ -114,7 +118,9 @@ record ClusterStart(
                 settings.connectTimeout,
                 settings.replicaIfTaken,
                 settings.transport);
-        Society society = new Society(settings.membership, settings.fencing, settings.clusterSize);
+        Society society = new Society(settings.membership, settings.fencing, settings.clusterSize, settings.quorumMembers);
+Map<String, String> labels = new LinkedHashMap<>(settings.labels);
+if (!settings.client) { labels.putAll(QuorumGuard.policy(society).labels()); }
         PreparedNode prepared = settings.client
                 ? PreparedNode.without(settings.bindings)
                 : settings.setups.prepare(names.node().name(), settings.bindings);
@@ -122,7 +128,7 @@ record ClusterStart(
                 names.cluster(),
                 names.node(),
                 !settings.client,
-                prepared.labels(settings.labels),
+                prepared.labels(labels),
                 settings.taints,
                 settings.resources);
         ClusterRuntime runtime;

@@ -20,6 +20,7 @@ enum ConfigKey {
     PEERS("peers", Kind.LIST, ""),
     DISCOVERY("discovery", Kind.LIST, ""),
     CLUSTER_SIZE("cluster-size", Kind.NUMBER, "0"),
+    QUORUM_MEMBERS("quorum-members", Kind.LIST, ""),
     FENCING("fencing", Kind.TEXT, "auto"),
     APPLICATION_VERSION("application-version", Kind.TEXT, ""),
     LABELS("labels", Kind.MAP, ""),

@@ -1,5 +1,6 @@
 package dev.hypha.cluster;
 
+import java.util.Set;
 import dev.hypha.ClusterView;
 import dev.hypha.core.FencePolicy;
 import dev.hypha.core.Node;
@@ -20,7 +21,7 @@ final class QuorumGuard {
     QuorumGuard(Node node, ClusterStart.Society society) {
         this.node = node;
         this.policy = policy(society);
-        this.needsOthers = society.clusterSize() > 1
+        this.needsOthers = (society.members().isEmpty() ? society.clusterSize() > 1 : !society.members().equals(Set.of(node.self().id())))
                 && (society.fencing() == FencingPolicy.AUTO || society.fencing() == FencingPolicy.QUORUM);
     }
 
@@ -32,11 +33,13 @@ final class QuorumGuard {
         }
     }
 
-    private static QuorumPolicy policy(ClusterStart.Society society) {
+    static QuorumPolicy policy(ClusterStart.Society society) {
         int size = society.clusterSize();
-        return switch (society.fencing()) {
-            case AUTO -> size > 0 ? QuorumPolicy.ofSize(size) : QuorumPolicy.off();
-            case QUORUM -> size > 0 ? QuorumPolicy.ofSize(size) : QuorumPolicy.learned();
+        QuorumPolicy ofAll = size > 0 ? QuorumPolicy.ofSize(size) : QuorumPolicy.learned();
+if (!society.members().isEmpty()) { return QuorumPolicy.ofMembers(society.members(), ofAll); }
+return switch (society.fencing()) {
+            case AUTO -> size > 0 ? ofAll : QuorumPolicy.off();
+            case QUORUM -> ofAll;
             case STATIC_OLDEST -> QuorumPolicy.oldest();
             case OFF -> QuorumPolicy.off();
         };

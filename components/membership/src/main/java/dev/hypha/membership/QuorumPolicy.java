@@ -1,5 +1,8 @@
 package dev.hypha.membership;
 
+import java.util.Map;
+import dev.hypha.NodeId;
+import java.util.Set;
 import dev.hypha.ClusterView;
 import java.util.Optional;
 
@@ -19,6 +22,22 @@ public interface QuorumPolicy {
     /// @param view the cluster as the node knows it
     /// @return the reason why it is fenced, for people; empty if it may continue
     Optional<String> fenced(ClusterView view);
+
+    /// The labels that a worker with this policy must have, so that others know how it counts.
+    ///
+    /// @return none for most policies
+    default Map<String, String> labels() {
+        return Map.of();
+    }
+
+    /// Requires more than half of some workers. Any number of others may come and die.
+    ///
+    /// @param members at least one
+    /// @param former must agree too, while a worker is known that lacks the [#labels] of this policy
+    /// @return the policy
+    static QuorumPolicy ofMembers(Set<NodeId> members, QuorumPolicy former) {
+        return new MemberQuorum(members, former);
+    }
 
     /// Requires more than half of a cluster of a fixed size.
     ///

@@ -58,7 +58,7 @@ public final class HyphaAutoConfiguration {
 
     @Bean
     NodeReadiness hyphaReadiness(HyphaSettings settings) {
-        return new NodeReadiness(settings.config().fencing());
+        return new NodeReadiness(settings.config());
     }
 
     @Bean

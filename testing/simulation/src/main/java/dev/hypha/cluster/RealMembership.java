@@ -31,7 +31,7 @@ public final class RealMembership {
     public RealMembership(Node node, List<String> endpoints, Set<Endpoint> peers, Consumer<ClusterEvent> listener) {
         NodeFacts facts = new NodeFacts(
                 Map.of(), List.of(), Map.of(), 0, 0, "simulated", node.self().runsCalls());
-        QuorumGuard quorum = new QuorumGuard(node, new ClusterStart.Society(TIMES, FencingPolicy.OFF, 0));
+        QuorumGuard quorum = new QuorumGuard(node, new ClusterStart.Society(TIMES, FencingPolicy.OFF, 0, Set.of()));
         control = new ClusterControl(
                 node,
                 Member.starting(node.id(), node.startedAtMillis(), endpoints, facts),

@@ -21,9 +21,10 @@ public final class NodeReadiness implements RuntimeListener {
     private final QuorumPolicy quorum;
 
     /// Knows no node until it listens to one.
-    public NodeReadiness(ClusterConfig.Fencing fencing) {
+    public NodeReadiness(ClusterConfig config) {
+ClusterConfig.Fencing fencing = config.fencing();
         boolean byMajority = fencing.policy() == FencingPolicy.AUTO || fencing.policy() == FencingPolicy.QUORUM;
-        quorum = byMajority && fencing.clusterSize() > 0
+        quorum = byMajority && fencing.clusterSize() > 0 && config.quorumMembers().isEmpty()
                 ? QuorumPolicy.ofSize(fencing.clusterSize())
                 : QuorumPolicy.off();
     }
