@@ -82,7 +82,7 @@ final class Drain {
         }
         LOG.warn(
                 "HYP-CALL-019 node {} leaves, and cuts off {} calls that have not ended in time: {}{}. Idempotent calls"
-                        + " with attempts left run again elsewhere; raise drain-timeout to let calls finish",
+                        + " run again elsewhere; raise drain-timeout to let calls finish",
                 node.id(),
                 cancelled.size(),
                 cancelled.stream()

@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.transport.Features;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
@@ -80,7 +81,7 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                 && (isCutOff() || failure instanceof Failure.NotStarted)
                 && call.call().placement().rules().node().isEmpty();
         RetryDecision.Attempt attempt = progressOf(call);
-        switch (isCutOff() ? RetryDecision.ofCutOff(failure, where(), attempt) : RetryDecision.of(failure, attempt)) {
+        switch (isCutOff() ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff()) : RetryDecision.of(failure, attempt)) {
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
@@ -142,6 +143,11 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                 && !call.isCancelRequested()
                 && source instanceof CallerLink link
                 && link.hasCutOff();
+    }
+
+    /// A callee that does not announce the end of its drain may have cancelled the call for an operator.
+    private boolean movesAfterCutOff() {
+        return source instanceof CallerLink link && link.knows(Features.CUT_OFF) && call.call().placement().rules().node().isEmpty();
     }
 
     private NodeId where() {

@@ -65,8 +65,14 @@ public enum RetryDecision {
 
     /// Decides what happens when a draining node has cancelled a call. The node has evicted it, in effect, and the call
     /// must not fare worse than if the node had been killed.
-    public static RetryDecision ofCutOff(Failure cancelled, NodeId node, Attempt attempt) {
-        return cancelled.mayHaveRun() ? of(new Failure.Evicted(node, "the node drains"), attempt) : ANOTHER_NODE;
+    ///
+    /// @param mayMove whether the call may continue elsewhere without using an attempt
+    public static RetryDecision ofCutOff(Failure cancelled, NodeId node, Attempt attempt, boolean mayMove) {
+        if (!cancelled.mayHaveRun()) {
+            return ANOTHER_NODE;
+        }
+        Failure evicted = new Failure.Evicted(node, "the node drains");
+        return mayMove && attempt.repeatable && attempt.rules.whyNotAgain(evicted).isEmpty() ? GOES_ON : of(evicted, attempt);
     }
 
     /// Decides what happens when every node has refused the call. Nothing has run, so it does not matter whether
