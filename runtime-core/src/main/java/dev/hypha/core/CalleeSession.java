@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
 import dev.hypha.core.internal.frames.AvoidedFrame;
@@ -70,6 +71,8 @@ final class CalleeSession implements FrameHandler {
     private volatile Map<Long, RemoteExecution> copies = Map.of();
     /// Why the caller avoids this node, by function.
     private volatile Map<String, String> avoided = Map.of();
+    /// The numbers of calls that wait at the caller, by function.
+private volatile Map<Long, Long> unsent = Map.of();
 
     CalleeSession(NodeParts node, Connection connection) {
         this.node = node;
@@ -109,7 +112,8 @@ final class CalleeSession implements FrameHandler {
             case FrameType.PROCEED ->
                 StartConsent.proceed(node, executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
-            case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
+            case FrameType.UNSENT -> unsent = UnsentFrame.read(frame.body()).calls();
+case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
@@ -245,7 +249,9 @@ final class CalleeSession implements FrameHandler {
                 : avoided.entrySet().stream().map(each -> new Avoidance(caller, each.getKey(), each.getValue()));
     }
 
-    void tell(FactsFrame facts) {
+    Map<Long, Long> unsent() { return closed ? Map.of() : unsent; }
+
+void tell(FactsFrame facts) {
         connection.send(facts);
     }
 

@@ -29,18 +29,22 @@ final class Dispatcher {
     private final OpenCalls open = new OpenCalls();
     private final WorkerWaits workerWaits;
     private final Attempts attempts;
+private final UnsentCalls unsent;
 
     Dispatcher(NodeParts node) {
         this.node = node;
         this.workerWaits = new WorkerWaits(node);
         this.attempts = new Attempts(node);
+this.unsent = new UnsentCalls(node);
     }
 
     Attempts attempts() {
         return attempts;
     }
 
-    OpenCalls open() {
+    UnsentCalls unsent() { return unsent; }
+
+OpenCalls open() {
         return open;
     }
 

@@ -276,7 +276,10 @@ final class Executions {
         return sessions.stream().flatMap(CalleeSession::avoidances);
     }
 
-    /// Counts a running call that was handed to another node.
+    /// What each caller has reported of its [UnsentCalls].
+Stream<Map<Long, Long>> unsent() { return sessions.stream().map(CalleeSession::unsent); }
+
+/// Counts a running call that was handed to another node.
     void moved() {
         moved.incrementAndGet();
     }

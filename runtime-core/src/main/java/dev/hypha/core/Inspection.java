@@ -215,7 +215,7 @@ public final class Inspection {
     ///
     /// @return the numbers of each function
     public ProcessorLoad processors() {
-        return ProcessorLoad.of(node.executions(), _ -> true);
+        return ProcessorLoad.of(node, _ -> true);
     }
 
     /// The limits of functions for which calls wait here.

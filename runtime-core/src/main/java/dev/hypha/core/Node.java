@@ -133,6 +133,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.executions().tellNews();
         parts.executions().processors().tick();
         parts.balancing().tick();
+parts.dispatcher().unsent().tick();
         parts.peers().moves().turn();
         parts.peers().undecided().look();
         parts.futureWaits().look();
@@ -255,22 +256,16 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
 
     @Override
     public <R> JoinScope<R> scope(int window) {
-        return new Scope<>(
-                this,
-                this::spawn,
-                parts.units()::codecOf,
-                ScopeWindow.fixed(window),
-                spec.options().cancelGrace());
+        return scope(ScopeWindow.fixed(window));
     }
 
     @Override
     public <R> JoinScope<R> scope() {
-        return new Scope<>(
-                this,
-                this::spawn,
-                parts.units()::codecOf,
-                ScopeWindow.adaptive(),
-                spec.options().cancelGrace());
+        return scope(ScopeWindow.adaptive());
+    }
+
+    private <R> JoinScope<R> scope(ScopeWindow window) {
+        return new Scope<>(this, this::spawn, parts.units()::codecOf, window, spec.options().cancelGrace(), parts.dispatcher().unsent().inputs());
     }
 
     @Override

@@ -97,7 +97,7 @@ final class NodeGauges implements NodeReadings {
 
     @Override
     public Duration waitingWork() {
-        return node.executions().processors().waitingWork();
+        return node.dispatcher().unsent().waitingWork();
     }
 
     @Override

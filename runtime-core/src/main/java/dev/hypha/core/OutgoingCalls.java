@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import java.util.function.ObjLongConsumer;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.CallerState;
@@ -123,6 +124,18 @@ final class OutgoingCalls {
         return heldBack.first(ofEachKind).stream()
                 .<SpawnedCall<?>>map(each -> (SpawnedCall<?>) each)
                 .toList();
+    }
+
+    /// Estimates how many calls of which kinds are placed here, and not written. The connection's queue cannot be read,
+    /// so the last call that has left it stands for those in it.
+    void countUnwritten(ObjLongConsumer<Call<?>> counter) {
+        long held = heldBack.count((first, count) -> counter.accept(((SpawnedCall<?>) first).call(), count));
+        long placed = placedCalls.get();
+        long written = lastCallId;
+        @Nullable SpawnedCall<?> last = calls.get(written);
+        if (last != null) {
+            counter.accept(last.call(), placed - written - held);
+        }
     }
 
     /// Places such a call again, unless it has left meanwhile.

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /// How the calls of a node use its processors at one moment.
 ///
 /// @param processors how many the node has for calls
-/// @param waitingWork the estimated processor time of the calls that wait for one
+/// @param waitingWork the estimated processor time of the calls that wait for one, here or at their callers
 /// @param stuck whether abandoned calls hold all of them, or a full heap has left a class unusable
 /// @param functions the functions that have such calls, by name
 public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck, Map<String, Calls> functions) {
@@ -55,7 +55,8 @@ public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck,
         return functions.values().stream().reduce(Calls.NONE, Calls::plus);
     }
 
-    static ProcessorLoad of(Executions executions, Predicate<Execution> counted) {
+    static ProcessorLoad of(NodeParts node, Predicate<Execution> counted) {
+Executions executions = node.executions();
         Processors processors = executions.processors();
         Map<String, Calls> functions = new HashMap<>();
         for (Execution each : executions.all()) {
@@ -68,6 +69,6 @@ public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck,
         processors.abandoned().stream()
                 .filter(counted)
                 .forEach(each -> functions.merge(each.function().name(), new Calls(0, 0, 0, 1), Calls::plus));
-        return new ProcessorLoad(processors.count(), processors.waitingWork(), stuck, functions);
+        return new ProcessorLoad(processors.count(), node.dispatcher().unsent().waitingWork(), stuck, functions);
     }
 }

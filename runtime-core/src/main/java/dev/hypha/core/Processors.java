@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import java.util.function.ToLongFunction;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
@@ -410,8 +411,10 @@ final class Processors {
     }
 
     /// The estimated processor time of the waiting calls.
-    synchronized Duration waitingWork() {
-        return Duration.ofNanos(queue.waitingWork(System.nanoTime()));
+    ///
+    /// @param atCallers how many more calls of the same function wait at their callers
+    synchronized Duration waitingWork(ToLongFunction<Execution> atCallers) {
+        return Duration.ofNanos(queue.waitingWork(System.nanoTime(), atCallers));
     }
 
     /// The abandoned calls that still compute.

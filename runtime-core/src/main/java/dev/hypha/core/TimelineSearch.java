@@ -39,7 +39,7 @@ final class TimelineSearch {
 
         List<Run> all = runs.values().stream().sorted(PREFERRED).toList();
         return new NodeTimeline(
-                ProcessorLoad.of(node.executions(), this::selects),
+                ProcessorLoad.of(node, this::selects),
                 queued,
                 all.stream()
                         .limit(query.limit())

@@ -65,7 +65,7 @@ final class Waiting {
                     + limit.get().calls() + " at once: " + limit.get().reason();
         }
         int abandoned = processors.abandoned().size();
-        long workMillis = processors.waitingWork().toMillis();
+        long workMillis = processors.waitingWork(_ -> 0).toMillis();
         return "it waits for a processor: the node has " + processors.count() + ", with "
                 + calls(processors.computing()) + " computing"
                 + (abandoned == 0 ? "" : ", " + abandoned + " abandoned but still computing,") + " and "

@@ -57,6 +57,9 @@ public final class Features {
     /// A SPAWN frame may contain a time limit, and an OUTCOME may say that it was exceeded.
     public static final long TIME_LIMITS = 1 << 17;
 
+    /// A caller reports the calls that it has not sent yet.
+    public static final long UNSENT = 1 << 18;
+
     /// The workers of a graph job can compare what they have loaded.
     public static final long GRAPH_FINGERPRINTS = 1 << 19;
 
@@ -79,7 +82,7 @@ public final class Features {
             | PROCESSORS
             | FIELDS
             | TIME_LIMITS
-            | VOTES
+            | VOTES | UNSENT
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE

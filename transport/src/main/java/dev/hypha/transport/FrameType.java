@@ -76,5 +76,8 @@ public final class FrameType {
     /// Asks which side of another connection may take over its detached calls, or answers that.
     public static final byte VOTE = 50;
 
+    /// How many calls wait at the caller for room at the callee.
+    public static final byte UNSENT = 51;
+
     private FrameType() {}
 }

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.caller;
 
+import java.util.function.ObjLongConsumer;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
@@ -132,6 +133,18 @@ public final class HeldBack {
         return lines.values().stream()
                 .flatMap(line -> line.calls.keySet().stream().limit(ofEachKind))
                 .toList();
+    }
+
+    /// Gives the first call and the number of calls of each kind, and returns the number of all.
+    public synchronized long count(ObjLongConsumer<OutgoingFrame> counter) {
+        long all = 0;
+        for (Line line : lines.values()) {
+            if (!line.calls.isEmpty()) {
+                counter.accept(line.calls.sequencedKeySet().getFirst(), line.calls.size());
+                all += line.calls.size();
+            }
+        }
+        return all;
     }
 
     /// Forgets a call, and returns whether it was here.

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.caller;
 
+import java.util.Collection;
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
@@ -40,6 +41,7 @@ public final class Scope<R> implements JoinScope<R> {
     private final Spawner<R> spawning;
     private final Function<Call<?>, ValueCodec> codecs;
     private final ScopeCalls<R> calls;
+private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
@@ -56,7 +58,8 @@ public final class Scope<R> implements JoinScope<R> {
             Spawner<R> spawning,
             Function<Call<?>, ValueCodec> codecs,
             ScopeWindow window,
-            Duration cancelGrace) {
+            Duration cancelGrace, ScopeInputs waitingInputs) {
+this.waitingInputs = waitingInputs;
         this.codecs = codecs;
         this.spawning = spawning;
         this.node = node;
@@ -115,7 +118,8 @@ public final class Scope<R> implements JoinScope<R> {
             Call<R> call = function.apply(remaining.next());
             var _ = spawnNow(call, call, common);
         };
-        return () -> new Loop<>(remaining, spawn, common, ScopeCalls.Member::outcome);
+        ScopeInputs.Rest rest = restOf(inputs);
+return () -> new Loop<>(remaining, rest, spawn, common, ScopeCalls.Member::outcome);
     }
 
     @Override
@@ -127,24 +131,30 @@ public final class Scope<R> implements JoinScope<R> {
             T input = remaining.next();
             var _ = spawnNow(function.apply(input), input, batch);
         };
-        return () ->
-                new Loop<>(remaining, spawn, batch, member -> new InputOutcome<>(member.input(), member.outcome()));
+        ScopeInputs.Rest rest = restOf(inputs);
+return () -> new Loop<>(remaining, rest, spawn, batch, member -> new InputOutcome<>(member.input(), member.outcome()));
+    }
+
+    /// Only a collection can be counted without reading it. Inputs that wait for a rate need no more workers.
+    private ScopeInputs.Rest restOf(Iterable<?> inputs) {
+        return waitingInputs.new Rest(calls, rate == null && inputs instanceof Collection<?> all ? all.size() : 0);
     }
 
     /// Spawns a call for each input, as long as the window has room, and returns the outcomes.
     private final class Loop<T, E> implements Iterator<E> {
         private final Iterator<?> inputs;
-        private final Runnable spawnNext;
+        private final ScopeInputs.Rest rest;
+private final Runnable spawnNext;
         private final ScopeCalls<R>.Batch<T> batch;
         private final Function<ScopeCalls<R>.Member<T>, E> element;
         private boolean allSpawned;
 
         Loop(
-                Iterator<?> inputs,
-                Runnable spawnNext,
+                Iterator<?> inputs, ScopeInputs.Rest rest, Runnable spawnNext,
                 ScopeCalls<R>.Batch<T> batch,
                 Function<ScopeCalls<R>.Member<T>, E> element) {
             this.inputs = inputs;
+this.rest = rest;
             this.spawnNext = spawnNext;
             this.batch = batch;
             this.element = element;
@@ -185,11 +195,14 @@ public final class Scope<R> implements JoinScope<R> {
         boolean fill() throws InterruptedException {
             while (calls.hasRoom() && hasInput()) {
                 spawnNext.run();
+rest.spawned();
             }
             if (batch.isIdle() && hasInput() && calls.awaitRoom()) { // other calls filled the window
                 spawnNext.run();
+rest.spawned();
             }
-            return !batch.isIdle();
+            rest.windowIsFull();
+return !batch.isIdle();
         }
 
         private boolean hasInput() {
@@ -234,7 +247,7 @@ public final class Scope<R> implements JoinScope<R> {
             Map.Entry<K, Call<R>> next = remaining.next();
             var _ = spawnNow(next.getValue(), next.getKey(), batch);
         };
-        Loop<K, Outcome<R>> loop = new Loop<>(remaining, spawn, batch, ScopeCalls.Member::outcome);
+        Loop<K, Outcome<R>> loop = new Loop<>(remaining, restOf(named.keySet()), spawn, batch, ScopeCalls.Member::outcome);
         Map<K, V> values = new HashMap<>();
         try {
             while (loop.fill()) {

@@ -1,5 +1,7 @@
 package dev.hypha.core.internal.caller;
 
+import dev.hypha.Call;
+import java.util.Optional;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope.Counts;
 import dev.hypha.Outcome;
@@ -252,6 +254,14 @@ final class ScopeCalls<R> {
         List<JoinHandle<R>> handles = new ArrayList<>(running.size());
         running.forEach(each -> handles.add(each.handle));
         return Collections.unmodifiableList(handles);
+    }
+
+    /// A call of the scope, unless a fixed window is all that holds further ones back.
+    synchronized Optional<Call<R>> heldUpByWorkers() {
+        return running.stream()
+                .filter(each -> !cancelled && (window.isAdaptive() || each.handle.waitsToStart()))
+                .findFirst()
+                .map(each -> each.handle.call());
     }
 
     synchronized Counts counts() {

@@ -1,5 +1,6 @@
 package dev.hypha.core.internal.scheduling;
 
+import java.util.function.ToLongFunction;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.ArrayList;
@@ -357,19 +358,26 @@ public final class ProcessorQueue<C> {
     }
 
     /// Estimates the processor time of the waiting calls.
-    public long waitingWork(long now) {
+    ///
+    /// @param atCallers how many more calls of the same function wait elsewhere; asked once for each function
+public long waitingWork(long now, ToLongFunction<C> atCallers) {
+Map<FunctionProfile, Ticket<C>> examples = new HashMap<>();
         Map<FunctionProfile, Long> running = new HashMap<>();
         for (Ticket<C> each : watched) {
             if (!each.abandoned) {
-                running.merge(each.function, each.isDeclared() ? now - each.granted : each.used(), Math::min);
+                examples.put(each.function, each);
+running.merge(each.function, each.isDeclared() ? now - each.granted : each.used(), Math::min);
             }
         }
         double sum = 0;
         for (NavigableSet<Ticket<C>> line : lines.all()) {
-            Ticket<C> first = line.first();
-            double each = first.function.meanWork(running.getOrDefault(first.function, 0L));
-            sum += each * Math.max(1, first.terms.processors()) * line.size();
-        }
-        return (long) sum;
-    }
+            examples.put(line.first().function, line.first());
+sum += meanWork(line.first(), running) * line.size();
+}
+for (Ticket<C> each : examples.values()) { sum += meanWork(each, running) * (double) atCallers.applyAsLong(each.call); }
+return (long) sum; }
+
+private double meanWork(Ticket<C> call, Map<FunctionProfile, Long> running) {
+return (double) call.function.meanWork(running.getOrDefault(call.function, 0L)) * Math.max(1, call.terms.processors());
+}
 }
