@@ -19,7 +19,8 @@ public final class AlertGroup implements CommandGroup {
                         .add("silences", _ -> new SilenceCommands.Listing(surroundings))
                         .add("unsilence", _ -> new SilenceCommands.End(surroundings))
                         .add("check", _ -> new SettingsCheck(surroundings))
-                        .add("replay", _ -> new ReplayCommand(surroundings))
+                        .add("test", _ -> new ReceiverCheck(surroundings))
+.add("replay", _ -> new ReplayCommand(surroundings))
                         .belowRunnable(new CommandLine(new AlertListing(surroundings))));
     }
 

@@ -1,5 +1,8 @@
 package dev.hypha.alerts.console;
 
+import java.util.LinkedHashMap;
+import dev.hypha.alerts.internal.send.ReceiverClient;
+import dev.hypha.alerts.internal.send.Messages;
 import dev.hypha.alerts.internal.send.Receiver;
 import dev.hypha.alerts.internal.watch.Rules;
 import dev.hypha.checkpoint.CheckpointStore;
@@ -93,6 +96,19 @@ public final class AlertSettings {
     /// @return the settings
     public AlertSettings orLinkingTo(URI url) {
         return new AlertSettings(rules, receivers, consoleUrl.or(() -> Optional.of(url)), store);
+    }
+
+    /// Sends a test alert to each receiver, once, with the least severity that it wants.
+    ///
+    /// @param cluster the name of the cluster in the alert
+    /// @return by a name of each receiver without secrets: why it has not confirmed the alert, or empty if it has
+    /// @throws InterruptedException if the thread is interrupted
+    public Map<String, Optional<String>> sendTest(String cluster) throws InterruptedException {
+        Map<String, Optional<String>> problems = new LinkedHashMap<>();
+        for (Receiver each : receivers) {
+            problems.merge(each.name(), ReceiverClient.test(each, new Messages(cluster, consoleUrl)), (one, other) -> one.or(() -> other));
+        }
+        return problems;
     }
 
     /// Describes the settings in a line without secrets.

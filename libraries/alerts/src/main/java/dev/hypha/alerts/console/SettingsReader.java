@@ -1,5 +1,7 @@
 package dev.hypha.alerts.console;
 
+import dev.hypha.alerts.internal.send.ReceiverAccess;
+import javax.net.ssl.SSLException;
 import dev.hypha.alerts.internal.send.Receiver;
 import dev.hypha.alerts.internal.watch.Metric;
 import dev.hypha.alerts.internal.watch.Rules;
@@ -143,12 +145,10 @@ final class SettingsReader {
         List<String> keys = Stream.of("webhook", "chat", "alertmanager")
                 .filter(each -> optional(options, each).isPresent())
                 .toList();
-        Optional<Path> tokenFile = optional(options, "token-file").map(folder::resolve);
+        ReceiverAccess access = access(options);
         Finding.Severity least = severity(options, Finding.Severity.UNUSUAL);
         boolean insecure = options.flag("insecure", false);
-        tokenFile
-                .filter(it -> !Files.isReadable(it) || Files.isDirectory(it))
-                .ifPresent(it -> options.problem("token-file", "cannot be read: " + it));
+        
         if (keys.size() != 1) {
             options.problem("webhook", "or chat or alertmanager must be set, and only one of them");
             return Optional.empty();
@@ -159,8 +159,44 @@ final class SettingsReader {
                 options.problem(
                         key, "would reach " + url.getHost() + " unencrypted; use https, or add 'insecure: true'");
             }
-            return new Receiver(Receiver.Kind.valueOf(key.toUpperCase(Locale.ROOT)), url, tokenFile, least);
+            return new Receiver(Receiver.Kind.valueOf(key.toUpperCase(Locale.ROOT)), url, access, least);
         });
+    }
+
+    private ReceiverAccess access(Options options) {
+        Optional<Path> password = file(options, "password-file");
+        Optional<Path> key = file(options, "key-file");
+        ReceiverAccess access = new ReceiverAccess(
+                file(options, "token-file"),
+                optional(options, "username").flatMap(name -> password.map(it -> new ReceiverAccess.Login(name, it))),
+                file(options, "trust-file"),
+                file(options, "certificate-file").flatMap(own -> key.map(it -> new ReceiverAccess.ClientCertificate(own, it))));
+        requireTogether(options, "username", "password-file");
+        requireTogether(options, "certificate-file", "key-file");
+        if (access.login().isPresent() && access.tokenFile().isPresent()) {
+            options.problem("token-file", "is set beside username; choose one");
+        }
+        try {
+            var _ = access.tls();
+        } catch (SSLException e) {
+            options.problem("trust-file", "or the client certificate cannot be used: " + e.getMessage());
+        }
+        return access;
+    }
+
+    private static void requireTogether(Options options, String one, String other) {
+        if (optional(options, one).isPresent() != optional(options, other).isPresent()) {
+            options.problem(one, "and " + other + " must be set together");
+        }
+    }
+
+    private Optional<Path> file(Options options, String key) {
+        Optional<Path> file = optional(options, key).map(folder::resolve);
+        if (file.isPresent() && (!Files.isReadable(file.get()) || Files.isDirectory(file.get()))) {
+            options.problem(key, "cannot be read: " + file.get());
+            return Optional.empty();
+        }
+        return file;
     }
 
     /// The text is not quoted, because the address of a webhook is often its password.
@@ -172,11 +208,14 @@ final class SettingsReader {
                     && url.getPort() <= 65_535
                     && String.valueOf(url.getScheme()).matches("(?i)https?")) {
                 return Optional.of(url);
-            }
+            } else if (String.valueOf(url.getRawAuthority()).matches("[^@]*_[^@]*")) {
+options.problem(key, "has '_' in its host, which Java's HTTP client refuses; use an alias without it, or the IP address");
+return Optional.empty();
+}
         } catch (URISyntaxException e) {
             // reported below
         }
-        options.problem(key, "must be an address such as https://example.org/path, without blanks, user or password");
+        options.problem(key, "must be an address such as https://example.org/path, without blanks, user or password" + (text.contains("@") ? "; a receiver takes these as username and password-file" : ""));
         return Optional.empty();
     }
 

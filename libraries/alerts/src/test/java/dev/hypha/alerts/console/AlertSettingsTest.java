@@ -65,6 +65,10 @@ class AlertSettingsTest {
             receivers: [{webhook: 'example.org/SECRET'}]                     | must be an address
             receivers: [{webhook: 'https://example.org', token-file: gone}]  | token-file cannot be read
             receivers: ['https://example.org/SECRET']                        | receivers[0] must have keys
+            receivers: [{webhook: 'https://a_b/SECRET'}]                     | in its host
+            receivers: [{webhook: 'https://a:SECRET@b'}]                     | as username and password-file
+            receivers: [{webhook: 'https://a', username: b}]                 | must be set together
+            receivers: [{webhook: 'https://a', trust-file: pom.xml}]         | cannot be used
             store: {type: tape}                                              | store.type
             store: {type: file}                                              | store.path is missing
             """)

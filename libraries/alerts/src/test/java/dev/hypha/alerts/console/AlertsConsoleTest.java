@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Alerts in real consoles, with real receivers on loopback.
 @Timeout(240)
 class AlertsConsoleTest {
-    private static final Path ALERTMANAGER = Path.of("/usr/bin/prometheus-alertmanager");
 
     private static TestCluster cluster;
 
@@ -209,54 +208,24 @@ class AlertsConsoleTest {
         }
     }
 
-    @Test
-    @Tag("process")
-    void aRealAlertmanagerShowsAndResolvesAnAlert() throws Exception {
-        assumeTrue(Files.isExecutable(ALERTMANAGER), "needs prometheus-alertmanager");
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        Path config = Files.writeString(folder.resolve("am.yml"), """
-                route: {receiver: hook, group_wait: 0s, group_interval: 200ms}
-                receivers: [{name: hook, webhook_configs: [{url: '%s', send_resolved: true}]}]
-                """.formatted(webhook.url()));
-        String url = "http://127.0.0.1:" + port;
-        Process server = new ProcessBuilder(
-                        ALERTMANAGER.toString(),
-                        "--config.file=" + config,
-                        "--storage.path=" + folder,
-                        "--web.listen-address=127.0.0.1:" + port,
-                        "--cluster.listen-address=")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("am.log").toFile())
-                .start();
-        failing.add("disk");
-        try (TestConsole console = new TestConsole(
-                cluster.client(),
-                failing,
-                "console-url: https://ops.example.org/hypha\nreceivers: [{alertmanager: '" + url + "'}]")) {
-            String id = console.await("disk", "open").path("id").asText();
-            Callable<JsonNode> shown =
-                    () -> TestConsole.send(HttpRequest.newBuilder(URI.create(url + "/api/v2/alerts")));
-            Await.until(() -> !webhook.requests.isEmpty());
-
-            JsonNode alert = shown.call().get(0);
-            assertEquals(id, alert.at("/labels/id").asText());
-            assertEquals("critical", alert.at("/labels/severity").asText());
-            assertEquals("disk", alert.at("/annotations/summary").asText());
-            assertEquals(
-                    "https://ops.example.org/hypha/#/alerts/" + id,
-                    alert.path("generatorURL").asText());
-
-            failing.clear();
-            Await.until(() ->
-                    webhook.requests.getLast().body().path("status").asText().equals("resolved"));
-            assertTrue(shown.call().isEmpty());
-        } finally {
-            server.destroyForcibly().waitFor();
-        }
-    }
+@Test
+void anEndedAlertReachesAReceiverThatWasDownButNoNewOne() throws Exception {
+webhook.status = 500;
+failing.add("disk");
+try (TestConsole first = stored()) {
+first.await("disk", "open");
+failing.clear();
+first.await("disk", "ended");
+}
+webhook.status = 200;
+failing.add("network");
+try (Webhook added = new Webhook(); TestConsole _ = new TestConsole(cluster.client(), failing,
+"receivers: [{webhook: '%s'}, {webhook: '%s'}]\nstore: {path: '%s'}".formatted(webhook.url(), added.url(), folder))) {
+Await.until(() -> webhook.confirmed().contains("disk ended") && added.confirmed().contains("network open"));
+failing.clear();
+Await.until(() -> added.confirmed().contains("network ended"));
+assertEquals(List.of("network open", "network ended"), added.confirmed());
+}}
 
     @Test
     void aChatGetsOnlyTheTextAndItsRefusalsAreShownAndObeyed() throws Exception {

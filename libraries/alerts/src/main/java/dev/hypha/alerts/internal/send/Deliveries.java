@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Which state of each alert each receiver has confirmed. Thread-safe.
 public final class Deliveries {
     private static final String ENDED = "ended";
+    /// The receiver was set while the alert was open, but has confirmed nothing.
+private static final String OWED = "owed";
 
     private final Map<String, String> confirmed = new ConcurrentHashMap<>();
 
@@ -27,10 +29,21 @@ public final class Deliveries {
     /// Whether a receiver has yet to hear of an alert's state. Whoever has heard of its beginning hears of its end.
     boolean isDue(Receiver receiver, Alert alert) {
         String known = confirmed.get(key(receiver, alert));
-        if (alert.state() == Alert.State.ENDED && known != null) {
-            return !known.equals(ENDED);
+        if (alert.state() == Alert.State.ENDED && !OWED.equals(known)) { return known != null && !known.equals(ENDED);
         }
         return isWanted(receiver, alert) && !version(alert).equals(known) && !ENDED.equals(known);
+    }
+
+    /// Notes an open alert, so that the receiver hears of it even if it answers only after the end. A receiver that is
+    /// added later does not.
+    public void owe(Receiver receiver, Alert alert) {
+        if (alert.state() == Alert.State.OPEN && isWanted(receiver, alert)) {
+            confirmed.putIfAbsent(key(receiver, alert), OWED);
+        }
+    }
+
+    boolean knowsEnd(Receiver receiver, Alert alert) {
+        return ENDED.equals(confirmed.get(key(receiver, alert)));
     }
 
     static boolean isWanted(Receiver receiver, Alert alert) {
@@ -53,7 +66,7 @@ public final class Deliveries {
     }
 
     private static int rank(String version) {
-        return List.of("open-unusual", "open-slow", "open-failing", ENDED).indexOf(version);
+        return List.of(OWED, "open-unusual", "open-slow", "open-failing", ENDED).indexOf(version);
     }
 
     /// Forgets all alerts but some.

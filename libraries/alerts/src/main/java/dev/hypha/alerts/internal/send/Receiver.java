@@ -12,9 +12,8 @@ import java.util.UUID;
 /// Where alerts are sent.
 ///
 /// @param url may contain a secret, so messages use [#name]
-/// @param tokenFile has a bearer token, and is read for each request
 /// @param least the least severity that it wants
-public record Receiver(Kind kind, URI url, Optional<Path> tokenFile, Finding.Severity least) {
+public record Receiver(Kind kind, URI url, ReceiverAccess access, Finding.Severity least) {
     /// The protocol.
     public enum Kind {
         WEBHOOK,
