@@ -88,7 +88,7 @@ final class HieroEngine implements LedgerEngine, ExecutionLayer {
 
     HieroEngine(Context context, Time time, Map<String, String> settings) {
         this.context = context;
-        this.time = time;
+        this.time = new ForwardTime(time);
         this.settings = settings;
         HieroSettings.logTo(context.folder()); // before the node starts, whose libraries may look for Log4j
     }

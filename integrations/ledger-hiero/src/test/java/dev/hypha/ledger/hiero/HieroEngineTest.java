@@ -1,5 +1,7 @@
 package dev.hypha.ledger.hiero;
 
+import java.time.Duration;
+import dev.hypha.testkit.internal.Await;
 import static dev.hypha.ledger.Steps.assertRefused;
 import static dev.hypha.ledger.Steps.carry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -57,6 +59,8 @@ class HieroEngineTest {
             }
             assertListensOnlyWhereItWasTold(members);
             receipt = members.of("b").receipt("releases", "v7");
+
+assertCommitsWhileANeededClockIsSetBack(members);
         }
         assertEquals("\"good\"", receipt.value());
         assertEquals(0, receipt.verify(founding).number());
@@ -65,7 +69,15 @@ class HieroEngineTest {
                 () -> Receipt.parse(receipt.toJson().replace("good", "evil")).verify(founding));
     }
 
-    /// Reads the member's own sockets from Linux; elsewhere it checks nothing.
+    private static void assertCommitsWhileANeededClockIsSetBack(HieroMembers members) throws InterruptedException {
+members.kill("d");
+members.order("b", "ahead", "-3600");
+Registers<Long> numbers = members.of("a").registers("numbers", Long.class);
+numbers.putFor("brief", 1L, Duration.ofSeconds(1), Condition.always()); // outlasts the member's next look at its orders
+Await.until(() -> numbers.get("brief").isEmpty());
+}
+
+/// Reads the member's own sockets from Linux; elsewhere it checks nothing.
     private static void assertListensOnlyWhereItWasTold(HieroMembers members) throws IOException {
         Path process = Path.of("/proc/" + members.pid("a"));
         if (!Files.exists(process)) {
