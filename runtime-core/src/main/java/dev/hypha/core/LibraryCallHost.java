@@ -146,4 +146,7 @@ final class LibraryCallHost implements CallHost {
     public void whenRetired(Runnable action) {
         node.departure().whenRetired(action);
     }
+
+@Override
+public Optional<String> currentFunction() { return Optional.ofNullable(Execution.currentOrNull()).map(call -> call.function().name()); }
 }

@@ -77,7 +77,7 @@ public final class BlobService implements NodeService {
         copies = new Copies(workers, files, leases, fetcher);
         uploads = new IncomingUploads(workers.self(), files, leases, copies, received);
         values = new LoadedValues(node.calls(), files, leases, fetcher, copies);
-        shares = new OwnedShares(workers, node.calls()::values, leases, Durations.parse(setting(BlobsLibrary.GRACE)));
+        shares = new OwnedShares(workers, node.calls(), leases, Durations.parse(setting(BlobsLibrary.GRACE)));
         // Separate threads, because a repair may take minutes.
         threads = List.of(
                 every(shares.renewalPeriod(), "renew", shares::renew),

@@ -202,7 +202,8 @@ final class Copies {
 
     boolean isWhole(Lease lease) {
         try {
-            return Digest.of(files.path(lease.key.digest())).equals(lease.key.digest());
+            Digest found = Digest.onlyChecksum().addRest(files.path(lease.key.digest()));
+return found.bytes() == lease.key.bytes() && found.checksum() == lease.checksum;
         } catch (IOException e) {
             return false;
         }

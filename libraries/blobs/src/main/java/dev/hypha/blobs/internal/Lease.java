@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Lease {
     final ValueKey key;
     final String owner;
+/// Of the bytes whose hash was found right.
+final long checksum;
+
 
     volatile long endsAt;
     volatile long usedAt;
@@ -35,7 +38,8 @@ final class Lease {
     private @Nullable MappedFile mapped;
     private boolean dropped;
 
-    Lease(ValueKey key, String owner) {
+    Lease(ValueKey key, String owner, long checksum) {
+this.checksum = checksum;
         this.key = key;
         this.owner = owner;
     }

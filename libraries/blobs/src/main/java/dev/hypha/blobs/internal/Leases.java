@@ -146,7 +146,7 @@ final class Leases {
             discard(draft);
             throw new Refusal(files.trouble(e));
         }
-        Lease lease = new Lease(draft.key(), draft.owner());
+        Lease lease = new Lease(draft.key(), draft.owner(), draft.content().checksum());
         lease.isKept = draft.isKept();
         lease.usedAt = now();
         lease.checkAt = Long.MAX_VALUE;

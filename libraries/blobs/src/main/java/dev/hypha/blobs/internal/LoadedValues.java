@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal;
 
+import dev.hypha.TaskContext;
 import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
 import dev.hypha.core.internal.bridge.CallHost;
@@ -87,8 +88,7 @@ public final class LoadedValues {
         }
         Runnable takeSlotBack = calls.lendSlot();
         try {
-            return loading.computeIfAbsent(Map.entry(key.text(), codec), _ -> start(key, codec))
-                    .get();
+            return DecodingBudget.OF_JVM.counts(key) ? joinWithinBudget(key, codec) : join(key, codec);
         } catch (ExecutionException e) {
             // A new exception, so that its stack shows the function.
             Throwable cause = Objects.requireNonNull(e.getCause());
@@ -101,6 +101,28 @@ public final class LoadedValues {
         } finally {
             takeSlotBack.run();
         }
+    }
+
+    /// A value counts until its call ends. Nothing tells when another thread is done with it.
+    private Object joinWithinBudget(ValueKey key, ValueCodec codec) throws InterruptedException, ExecutionException {
+        DecodingBudget budget = DecodingBudget.OF_JVM;
+        Object reader = TaskContext.isBound() ? TaskContext.current() : Thread.currentThread();
+        try {
+            budget.acquire(reader, key);
+            try {
+                return join(key, codec);
+            } finally {
+                budget.loaded();
+            }
+        } finally {
+            if (!calls.whenCallEnds(() -> budget.release(reader))) {
+                budget.release(reader);
+            }
+        }
+    }
+
+    private Object join(ValueKey key, ValueCodec codec) throws InterruptedException, ExecutionException {
+        return loading.computeIfAbsent(Map.entry(key.text(), codec), _ -> start(key, codec)).get();
     }
 
     private CompletableFuture<Object> start(ValueKey key, ValueCodec codec) {

@@ -1,5 +1,11 @@
 package dev.hypha.blobs.internal;
 
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.core.internal.bridge.CallHost;
+import dev.hypha.spi.internal.OnceLog;
+import java.util.Map;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
@@ -36,17 +42,20 @@ public final class OwnedShares {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Workers workers;
-    private final Supplier<ValueCodec> values;
+    private final CallHost calls;
     private final Leases leases;
     private final Duration grace;
     private final Set<Claim> open = ConcurrentHashMap.newKeySet();
 
-    /// Keeps a renewal from arriving after the time that `keepFor` has set.
+    /// Of the values that are on their way to a first worker, by their keys.
+private final Map<String, Long> checksums = new ConcurrentHashMap<>();
+private final OnceLog warnings = new OnceLog(OwnedShares.class);
+/// Keeps a renewal from arriving after the time that `keepFor` has set.
     private final Lock renewing = new ReentrantLock();
 
-    OwnedShares(Workers workers, Supplier<ValueCodec> values, Leases leases, Duration grace) {
+    OwnedShares(Workers workers, CallHost calls, Leases leases, Duration grace) {
         this.workers = workers;
-        this.values = values;
+        this.calls = calls;
         this.leases = leases;
         this.grace = grace;
     }
@@ -61,7 +70,7 @@ public final class OwnedShares {
 
     /// Shares a value.
     public OpenShare put(Object value) throws InterruptedException {
-        WireWriter out = new WireWriter(values.get(), ByteBuffer.allocate(FIRST_BYTES));
+        WireWriter out = new WireWriter(calls.values(), ByteBuffer.allocate(FIRST_BYTES));
         out.writeValue(value);
         ByteBuffer content = out.buffer().flip();
         try {
@@ -91,7 +100,8 @@ public final class OwnedShares {
         OpenShare share = new OpenShare(this, key, secret);
         Upload upload = new Upload(workers, new Offer(key.text(), lifetime(), Optional.empty()), key.bytes(), pieces);
         open.add(share.claim()); // the first copy needs renewals while the second one is made
-        boolean isKept = false;
+        checksums.put(key.text(), content.checksum());
+boolean isKept = false;
         try {
             Reply reply = upload.toFirstOf(awaitWorkers(key)).reply();
             if (reply.status() == Status.DAMAGED) {
@@ -101,20 +111,36 @@ public final class OwnedShares {
                 throw new SharedValueException("HYP-SHARE-002 " + key + " cannot be stored: " + reply.text());
             }
             isKept = true;
-            return share;
+            warnIfLeftOpen(share);
+return share;
         } finally {
+checksums.remove(key.text());
             if (!isKept) {
                 share.close();
             }
         }
     }
 
-    private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
+    Optional<Long> checksumOf(String key) {
+return Optional.ofNullable(checksums.get(key));
+}
+
+private void warnIfLeftOpen(OpenShare share) {
+@Nullable String function = calls.currentFunction().orElse(null);
+if (function == null) { return; }
+var _ = calls.whenCallEnds(() -> {
+if (open.contains(share.claim())) {
+warnings.warn(function, "HYP-SHARE-007 " + function + " has ended and left " + share + " open. It stays while node " + workers.self() + " runs, even without a caller, and ends " + Durations.text(grace) + " after that node leaves; call keepFor before you return its reference");
+}});
+}
+
+/// This node comes first, which spares a transfer.
+private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
         long until = leases.now() + WORKER_WAIT.toMillis();
         while (workers.active().isEmpty() && leases.now() < until) {
             Thread.sleep(PAUSE);
         }
-        return workers.activeFor(key.id());
+        return workers.activeFor(key.id()).stream().sorted(Comparator.comparing(each -> !each.equals(workers.self()))).toList();
     }
 
     void renew() throws InterruptedException {

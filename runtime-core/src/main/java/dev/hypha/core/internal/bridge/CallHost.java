@@ -42,7 +42,10 @@ public interface CallHost {
     /// moments if it gets no processor.
     StoredRun.Control start(Call<?> call, StoredRun run);
 
-    /// The run whose function this thread executes.
+    /// The name of the function that this thread executes.
+Optional<String> currentFunction();
+
+/// The run whose function this thread executes.
     Optional<StoredRun> currentRun();
 
     /// The call that this thread executes, whose function is a [dev.hypha.spi.ProcessFunction].

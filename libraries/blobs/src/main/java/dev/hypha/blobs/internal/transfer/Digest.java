@@ -1,5 +1,7 @@
 package dev.hypha.blobs.internal.transfer;
 
+import java.util.zip.CRC32C;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,16 +10,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// Computes a SHA-256, in hexadecimal. For one thread at a time.
+/// Computes a SHA-256, in hexadecimal, and a far cheaper checksum by which a node knows the same bytes again.
+/// For one thread at a time.
 public final class Digest {
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final MessageDigest sha;
+    private final Optional<MessageDigest> sha;
+private final CRC32C checksum = new CRC32C();
     private long bytes;
 
-    public Digest() {
-        try {
-            sha = MessageDigest.getInstance("SHA-256");
+    public Digest() { this(Optional.of(newSha())); }
+
+private Digest(Optional<MessageDigest> sha) { this.sha = sha; }
+
+/// One that has no [#text].
+public static Digest onlyChecksum() { return new Digest(Optional.empty()); }
+
+private static MessageDigest newSha() { try { return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
@@ -38,7 +47,8 @@ public final class Digest {
 
     public Digest add(ByteBuffer more) {
         bytes += more.remaining();
-        sha.update(more.duplicate());
+        sha.ifPresent(it -> it.update(more.duplicate()));
+checksum.update(more.duplicate());
         return this;
     }
 
@@ -53,8 +63,10 @@ public final class Digest {
         return this;
     }
 
-    /// Ends the computation.
+    public long checksum() { return checksum.getValue(); }
+
+/// Ends the computation.
     public String text() {
-        return HexFormat.of().formatHex(sha.digest());
+        return HexFormat.of().formatHex(sha.orElseThrow().digest());
     }
 }

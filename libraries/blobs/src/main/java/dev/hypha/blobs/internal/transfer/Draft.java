@@ -1,5 +1,6 @@
 package dev.hypha.blobs.internal.transfer;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,16 +11,23 @@ import java.nio.file.StandardOpenOption;
 public final class Draft {
     private final Path file;
     private final long bytes;
-    private final String sha256;
-    private final Digest digest = new Digest();
+    private Digest digest = new Digest();
+private Predicate<Digest> isExpected;
     private boolean sealed;
 
     /// Begins to fill an empty file, whose final length and hash are known.
     public Draft(Path file, long bytes, String sha256) {
         this.file = file;
         this.bytes = bytes;
-        this.sha256 = sha256;
-    }
+        this.isExpected = it -> it.text().equals(sha256); }
+
+/// Spares the hash of bytes that this node has hashed already. Call it before the first piece.
+public synchronized void expectChecksum(long checksum) {
+digest = Digest.onlyChecksum();
+isExpected = it -> it.checksum() == checksum;
+}
+
+public synchronized long checksum() { return digest.checksum(); }
 
     public Path file() {
         return file;
@@ -49,6 +57,6 @@ public final class Draft {
     /// Ends the writing, and returns whether the bytes are the expected ones.
     public synchronized boolean seal() throws IOException {
         sealed = true;
-        return digest.addRest(file).bytes() == bytes && digest.text().equals(sha256);
+        return digest.addRest(file).bytes() == bytes && isExpected.test(digest);
     }
 }
