@@ -575,3 +575,125 @@ tests:
             exp_annotations:
               summary: "Node a cannot use the store of durable calls"
               description: "Its log has the cause. Calls continue when the store is back."
+
+  - name: HyphaStreamFailed begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_stream_failed{job="hypha", hypha_job_name="views"}'
+        values: "0x9 1x30 0x60"
+      - series: 'hypha_stream_failed{job="hypha", hypha_job_name="healthy"}'
+        values: "0x100"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaStreamFailed
+        exp_alerts:
+          - exp_labels: {severity: critical, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Stream views has failed"
+              description: "'hypha job status' has the cause, and 'hypha job resume' continues it."
+      - eval_time: 50m
+        alertname: HyphaStreamFailed
+        exp_alerts: []
+
+  - name: HyphaGraphJobFailed begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_graph_failed{job="hypha", hypha_job_name="views"}'
+        values: "_x9 1x90"
+      - series: 'hypha_graph_failed{job="hypha", hypha_job_name="healthy"}'
+        values: "0x100"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaGraphJobFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Graph job views has failed"
+              description: "'hypha job status' has the cause."
+      - eval_time: 80m
+        alertname: HyphaGraphJobFailed
+        exp_alerts: []
+
+  - name: HyphaJobWaits begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_stream_waiting{job="hypha", hypha_job_name="views"}'
+        values: "1x30 0x70"
+      - series: 'hypha_stream_waiting{job="hypha", hypha_job_name="healthy"}'
+        values: "1x5 0x95"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaJobWaits
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Job views waits for workers"
+              description: "'hypha job status' says what it lacks."
+      - eval_time: 50m
+        alertname: HyphaJobWaits
+        exp_alerts: []
+
+  - name: HyphaStreamStalled begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_stream_results_waiting{job="hypha", hypha_job_name="views"}'
+        values: "7x100"
+      - series: 'hypha_stream_results_waiting{job="hypha", hypha_job_name="healthy"}'
+        values: "7x100"
+      - series: 'hypha_stream_results{job="hypha", hypha_job_name="views"}'
+        values: "5x40 6+1x60"
+      - series: 'hypha_stream_results{job="hypha", hypha_job_name="healthy"}'
+        values: "0+9x100"
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: HyphaStreamStalled
+        exp_alerts:
+          - exp_labels: {severity: critical, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Stream views publishes no results"
+              description: "'hypha job status' says what it waits for, such as a sink or a store."
+      - eval_time: 50m
+        alertname: HyphaStreamStalled
+        exp_alerts: []
+
+  - name: HyphaCheckpointOld begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_stream_checkpoint_age_seconds{job="hypha", hypha_job_name="views"}'
+        values: "0+60x40 1x60"
+      - series: 'hypha_stream_checkpoint_age_seconds{job="hypha", hypha_job_name="healthy"}'
+        values: "0+60x100"
+      - series: 'hypha_stream_read_total{job="hypha", hypha_job_name="views"}'
+        values: "0+9x100"
+      - series: 'hypha_stream_read_total{job="hypha", hypha_job_name="healthy"}'
+        values: "9x100"
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: HyphaCheckpointOld
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Stream views has no checkpoint of the last 15 minutes"
+              description: "A loss would repeat all work since then. Check its store."
+      - eval_time: 50m
+        alertname: HyphaCheckpointOld
+        exp_alerts: []
+
+  - name: HyphaLateEvents begins and ends, and spares a healthy job
+    interval: 1m
+    input_series:
+      - series: 'hypha_stream_late{job="hypha", hypha_job_name="views"}'
+        values: "0x9 4x90"
+      - series: 'hypha_stream_late{job="hypha", hypha_job_name="healthy"}'
+        values: "9x9 4x90"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HyphaLateEvents
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hypha, hypha_job_name: views}
+            exp_annotations:
+              summary: "Stream views gets late events"
+              description: "They are in no window. Allow more disorder, or find the slow producer."
+      - eval_time: 50m
+        alertname: HyphaLateEvents
+        exp_alerts: []

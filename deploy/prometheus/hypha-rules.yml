@@ -370,3 +370,62 @@ groups:
         annotations:
           summary: "Node {{ $labels.hypha_node_name }} cannot use the store of durable calls"
           description: "Its log has the cause. Calls continue when the store is back."
+
+  - name: hypha-jobs
+    rules:
+      - alert: HyphaStreamFailed
+        expr: max by (job, hypha_job_name) (hypha_stream_failed) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Stream {{ $labels.hypha_job_name }} has failed"
+          description: "'hypha job status' has the cause, and 'hypha job resume' continues it."
+
+      # Nobody needs to run a graph job again, so this ends after an hour.
+      - alert: HyphaGraphJobFailed
+        expr: >-
+          max by (job, hypha_job_name) (hypha_graph_failed) > 0
+          unless min by (job, hypha_job_name) (min_over_time(hypha_graph_failed[1h]) and hypha_graph_failed offset 1h) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Graph job {{ $labels.hypha_job_name }} has failed"
+          description: "'hypha job status' has the cause."
+
+      - alert: HyphaJobWaits
+        expr: max by (job, hypha_job_name) (hypha_stream_waiting or hypha_graph_waiting) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Job {{ $labels.hypha_job_name }} waits for workers"
+          description: "'hypha job status' says what it lacks."
+
+      - alert: HyphaStreamStalled
+        expr: max by (job, hypha_job_name) (hypha_stream_results_waiting > 0 and changes(hypha_stream_results[15m]) == 0)
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Stream {{ $labels.hypha_job_name }} publishes no results"
+          description: "'hypha job status' says what it waits for, such as a sink or a store."
+
+      # A stream without input needs no checkpoint.
+      - alert: HyphaCheckpointOld
+        expr: >-
+          max by (job, hypha_job_name) (hypha_stream_checkpoint_age_seconds > 900
+          and increase(hypha_stream_read_total[10m]) > 0)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stream {{ $labels.hypha_job_name }} has no checkpoint of the last 15 minutes"
+          description: "A loss would repeat all work since then. Check its store."
+
+      - alert: HyphaLateEvents
+        expr: max by (job, hypha_job_name) (delta(hypha_stream_late[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stream {{ $labels.hypha_job_name }} gets late events"
+          description: "They are in no window. Allow more disorder, or find the slow producer."

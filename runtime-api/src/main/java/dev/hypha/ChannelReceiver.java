@@ -27,6 +27,13 @@ public interface ChannelReceiver extends AutoCloseable {
     /// @throws ChannelException if the sender failed, its node was lost, or the value is of another type
     <T> Optional<T> read(Class<T> type) throws InterruptedException;
 
+    /// The bytes that have arrived and are not read yet. Any thread may ask.
+    ///
+    /// @return at most the channel's credit
+    default long unread() {
+        return 0;
+    }
+
     /// Ends reading; a sender that still writes gets a [ChannelException]. Idempotent.
     @Override
     void close();

@@ -1,5 +1,6 @@
 package dev.hypha.jobs.internal;
 
+import java.util.HashMap;
 import dev.hypha.NodeId;
 import dev.hypha.jobs.internal.JobException.Kind;
 import java.time.Duration;
@@ -91,7 +92,14 @@ final class Master {
         return slots.has(node);
     }
 
-    /// Returns the effects since the last call, in order.
+    /// For each name, 1 if its newest job has failed, and else 0.
+Map<String, Long> failedByName() {
+Map<String, Long> failed = new HashMap<>();
+jobs.values().forEach(job -> failed.put(job.record.plan().name(), job.record.state() == JobState.FAILED ? 1L : 0L));
+return failed;
+}
+
+/// Returns the effects since the last call, in order.
     List<MasterEffect> effects() {
         List<MasterEffect> wanted = List.copyOf(effects);
         effects.clear();

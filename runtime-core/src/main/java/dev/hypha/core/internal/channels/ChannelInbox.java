@@ -34,7 +34,8 @@ public final class ChannelInbox {
     /// node cannot be trusted.
     private long credit;
 
-    private boolean finished;
+    private long arrived;
+private boolean finished;
     private boolean abandoned;
     private @Nullable String broken;
 
@@ -58,6 +59,7 @@ public final class ChannelInbox {
                 return;
             }
             credit -= length;
+arrived += length;
             fill(bytes, length);
             waiting = reader;
         }
@@ -82,6 +84,7 @@ public final class ChannelInbox {
                         + "' where the sender has credit for " + credit);
             }
             credit -= length;
+arrived += length;
             if (length >= KEEP_MIN) {
                 chunks.add(ChannelChunk.of(frame.retain()));
             } else {
@@ -192,7 +195,9 @@ public final class ChannelInbox {
         return !chunks.isEmpty() || finished || broken != null;
     }
 
-    synchronized boolean hasChunks() {
+    synchronized long arrived() { return arrived; }
+
+synchronized boolean hasChunks() {
         return !chunks.isEmpty();
     }
 

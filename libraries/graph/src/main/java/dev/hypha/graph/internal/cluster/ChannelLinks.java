@@ -103,7 +103,10 @@ public final class ChannelLinks implements Links {
         }
     }
 
-    @Override
+    /// What other workers have sent, and this one has not read. For any thread.
+long unread() { return peers.stream().mapToLong(peer -> peer.receiver().unread()).sum(); }
+
+@Override
     public long bytesSent() {
         return peers.stream().mapToLong(peer -> access().bytes(peer.writer())).sum();
     }

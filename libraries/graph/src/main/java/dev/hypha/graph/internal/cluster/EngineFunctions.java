@@ -175,9 +175,11 @@ public final class EngineFunctions {
                 ChannelReceiver commands =
                         task.receive(WorkerChannels.commands(start).name());
                 ChannelSender reports = task.send(WorkerChannels.reports(start));
-                Links links = ChannelLinks.open(task, start);
+                ChannelLinks links = ChannelLinks.open(task, start);
+JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
                 Worker worker = worker(task, spec, start, links, store, reports)) {
-            @Nullable Command command = start.first();
+            metrics.gauge("hypha.graph.unread", () -> Optional.of(links.unread()));
+@Nullable Command command = start.first();
             while (command != null && !(command instanceof Command.Stop)) {
                 Optional<Report> report = worker.perform(command);
                 if (report.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.hypha.stream.internal.cluster;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
@@ -32,7 +33,8 @@ final class Pipe implements AutoCloseable {
     private final ChannelSender out;
     private final NodeId node;
     private final BlockingQueue<Supplier<byte[]>> arrived = new LinkedBlockingQueue<>();
-    private final Thread listener;
+    private final AtomicLong unread = new AtomicLong();
+private final Thread listener;
 
     /// Connects two parties.
     ///
@@ -48,7 +50,8 @@ final class Pipe implements AutoCloseable {
         try {
             while (true) {
                 byte[] message = read(ByteBuffer.wrap(read(Integer.BYTES)).getInt());
-                arrived.add(() -> message);
+                unread.addAndGet(Integer.BYTES + (long) message.length);
+arrived.add(() -> message);
             }
         } catch (InterruptedException | RuntimeException | Error e) {
             arrived.add(new Supplier<>() {
@@ -94,8 +97,12 @@ final class Pipe implements AutoCloseable {
     }
 
     byte[] receive() throws InterruptedException {
-        return arrived.take().get();
-    }
+        byte[] message = arrived.take().get();
+unread.addAndGet(-(Integer.BYTES + (long) message.length));
+return message; }
+
+/// The bytes of the messages that wait for [#receive]. For any thread.
+long unread() { return unread.get(); }
 
     @Override
     public void close() {

@@ -56,7 +56,9 @@ public final class StreamLibrary implements Library {
                         .by(JOB),
                 gauge("hypha.stream.waiting", "{job}", "Stream jobs that wait for workers.")
                         .by(JOB),
-                histogram("hypha.stream.round.duration", "s", "Time until all workers have completed a round."),
+                gauge("hypha.stream.failed", "{job}", "On the master: 1 if the newest stream job of a name has failed.").by(JOB),
+gauge("hypha.stream.unread", "By", "Bytes from other workers that wait for this node. High on a slow one.").by(JOB),
+histogram("hypha.stream.round.duration", "s", "Time until all workers have completed a round."),
                 histogram(
                         "hypha.stream.checkpoint.duration",
                         "s",

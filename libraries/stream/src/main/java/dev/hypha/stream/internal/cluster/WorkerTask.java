@@ -1,5 +1,7 @@
 package dev.hypha.stream.internal.cluster;
 
+import dev.hypha.jobs.internal.JobMetrics;
+import java.util.Optional;
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
 import dev.hypha.jobs.internal.OwnThread;
@@ -36,7 +38,8 @@ public final class WorkerTask implements WorkerLoop.Links, AutoCloseable {
 
     public static void run(TaskContext task, String name, Supplier<Job> job, Start start) throws InterruptedException {
         OwnThread.call("stream-" + name + "-" + start.worker, task, () -> {
-            try (WorkerTask links = new WorkerTask(task, start)) {
+            try (WorkerTask links = new WorkerTask(task, start); JobMetrics metrics = JobMetrics.of(task.runtime(), name)) {
+metrics.gauge("hypha.stream.unread", () -> Optional.of(links.peers.values().stream().mapToLong(Pipe::unread).sum()));
                 WorkerLoop.run(job, start.launch, start.worker, start.nodes.size(), links);
                 // The pipes stay open. Otherwise other workers could report their loss before the cause arrives.
                 while (!task.cancellation().isRequested()) {
