@@ -118,6 +118,6 @@ volumes:
   node-3:
   operator:
   data:
-  scratch: # for the RocksDB state of jobs, because /tmp is memory
+  scratch: # for the state of jobs, queries, copies of objects and shared values, because /tmp is memory
   prometheus:
   grafana:

@@ -12,6 +12,6 @@ spec:
         name: cpu
         target: {type: Utilization, averageUtilization: 70}
   behavior:
-    scaleDown: # one drain at a time
+    scaleDown: # one pod at a time
       policies:
         - {type: Pods, value: 1, periodSeconds: 120}

@@ -12,3 +12,8 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value: {name: HYPHA_LABELS, value: group=burst}
+      # Scaling in removes the last pod, however busy it is. An idle one still ends at once.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: {name: HYPHA_DRAIN_TIMEOUT, value: 1h}
+      - {op: replace, path: /spec/template/spec/terminationGracePeriodSeconds, value: 3620}

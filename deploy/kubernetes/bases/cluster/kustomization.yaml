@@ -1,7 +1,7 @@
 # The core workers, the console, and what they share.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [service.yaml, data.yaml, ../core, ../console]
+resources: [account.yaml, service.yaml, data.yaml, ../core, ../console]
 configMapGenerator:
   - name: hypha-config # its name has a hash, so a change replaces the pods
     files: [hypha.yaml]

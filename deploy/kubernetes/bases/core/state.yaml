@@ -39,3 +39,15 @@
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 2Gi}}
+# One zone for each, so that Raft survives the loss of a zone. A second spread constraint would switch off the one
+# for machines where these have no zone.
+- op: add
+  path: /spec/template/spec/affinity
+  value:
+    podAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 100
+          podAffinityTerm:
+            topologyKey: topology.kubernetes.io/zone
+            labelSelector:
+              matchLabels: {app.kubernetes.io/name: hypha, hypha.dev/group: core}

@@ -17,6 +17,7 @@ spec:
     spec:
       # More than drain-timeout and cancel-grace together. SIGTERM starts the drain, so there is no preStop hook.
       terminationGracePeriodSeconds: 120
+      serviceAccountName: hypha
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -41,6 +42,11 @@ spec:
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            # Without a limit of CPU, Java counts the whole machine. Kubernetes rounds the request up.
+            - name: POD_PROCESSORS
+              valueFrom: {resourceFieldRef: {resource: requests.cpu, divisor: "1"}}
+            - name: HYPHA_RESOURCES
+              value: hypha.processors=$(POD_PROCESSORS)
             - name: HYPHA_LISTEN
               value: tcp://$(POD_IP):7101
             - name: HYPHA_METRICS_LISTEN
@@ -64,7 +70,8 @@ spec:
             periodSeconds: 3
             timeoutSeconds: 3
           resources:
-            requests: {cpu: "1", memory: 1Gi}
+            # /tmp may get s3.cache-bytes and sql.disk-bytes. Lower these to request less.
+            requests: {cpu: "1", memory: 1Gi, ephemeral-storage: 30Gi}
             limits: {memory: 1Gi}
           securityContext:
             readOnlyRootFilesystem: true
@@ -82,4 +89,4 @@ spec:
         - {name: policy, configMap: {name: hypha-policy}}
         - {name: functions, configMap: {name: hypha-functions, optional: true}}
         - {name: data, persistentVolumeClaim: {claimName: hypha-data}}
-        - {name: tmp, emptyDir: {}} # on a disk, because the RocksDB state of jobs goes here
+        - {name: tmp, emptyDir: {}} # on a disk, for the state of jobs, queries, copies of objects and shared values

@@ -10,5 +10,5 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/resources
         value:
-          requests: {cpu: 200m, memory: 512Mi}
+          requests: {cpu: 200m, memory: 512Mi, ephemeral-storage: 1Gi}
           limits: {memory: 512Mi}

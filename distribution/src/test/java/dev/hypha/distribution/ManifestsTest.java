@@ -1,5 +1,6 @@
 package dev.hypha.distribution;
 
+import dev.hypha.NodeId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,7 +59,8 @@ class ManifestsTest {
                 : 0;
         for (Workload group : overlay.workers()) {
             assertEquals(size, config(group).fencing().clusterSize());
-            assertEquals("QUORUM", config(group).fencing().policy().name());
+            assertEquals(size > 0 ? "" : variables(new Workload(overlay.get("StatefulSet", "hypha"))).get("HYPHA_COORDINATION_MEMBERS"), config(group).quorumMembers().stream().map(NodeId::name).sorted().collect(Collectors.joining(",")));
+assertEquals("QUORUM", config(group).fencing().policy().name());
         }
     }
 
@@ -82,6 +84,8 @@ class ManifestsTest {
         for (Yaml autoscaler : overlay.all("HorizontalPodAutoscaler")) {
             Yaml group = overlay.get("StatefulSet", autoscaler.text("spec.scaleTargetRef.name"));
             assertFalse(group.has("spec.replicas"));
+assertTrue(new Workload(group).pod().number("terminationGracePeriodSeconds") > 3600);
+assertEquals("1h", variables(new Workload(group)).get("HYPHA_DRAIN_TIMEOUT"));
             assertFalse(variables(new Workload(group)).containsKey("HYPHA_COORDINATION_ALGORITHM"));
         }
     }
@@ -149,7 +153,22 @@ class ManifestsTest {
         });
     }
 
-    private Stream<Workload> workloads() {
+    @Test
+void workersCountTheProcessorsThatTheyRequestAndHaveADiskAndAnAccount() throws IOException {
+for (Workload group : overlay.workers()) {
+assertEquals(Map.of("hypha.processors", 1L), config(group).identity().resources());
+assertTrue(group.container().has("resources.requests.ephemeral-storage"));
+assertEquals("hypha", overlay.get("ServiceAccount", group.pod().text("serviceAccountName")).text("metadata.namespace"));
+}}
+
+@Test
+void corePodsAvoidEachOthersZones() {
+Yaml term = new Workload(overlay.get("StatefulSet", "hypha")).pod().list("affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution").getFirst().at("podAffinityTerm");
+assertEquals("topology.kubernetes.io/zone", term.text("topologyKey"));
+assertEquals(Set.of("hypha"), selected(term.map("labelSelector.matchLabels")));
+}
+
+private Stream<Workload> workloads() {
         return overlay.all("StatefulSet", "Deployment").stream().map(Workload::new);
     }
 

@@ -30,7 +30,12 @@ record Workload(Yaml manifest) {
         return manifest.map("spec.template.metadata.labels").entrySet().containsAll(selector.entrySet());
     }
 
-    /// The variables of one pod. As in Kubernetes, each can refer only to those before it.
+    private String requestedProcessors() {
+String cpu = container().text("resources.requests.cpu");
+return cpu.endsWith("m") ? Integer.toString(Math.ceilDiv(Integer.parseInt(cpu.replace("m", "")), 1000)) : cpu;
+}
+
+/// The variables of one pod. As in Kubernetes, each can refer only to those before it.
     Map<String, String> environment(String pod, String address) {
         Map<String, String> fields = Map.of(
                 "metadata.name",
@@ -38,11 +43,11 @@ record Workload(Yaml manifest) {
                 "metadata.namespace",
                 manifest.text("metadata.namespace"),
                 "status.podIP",
-                address);
+                address, "requests.cpu", requestedProcessors());
         Map<String, String> variables = new LinkedHashMap<>();
         for (Yaml each : container().list("env")) {
             String value =
-                    each.has("value") ? each.text("value") : fields.get(each.text("valueFrom.fieldRef.fieldPath"));
+                    each.has("value") ? each.text("value") : fields.get(each.text(each.has("valueFrom.fieldRef") ? "valueFrom.fieldRef.fieldPath" : "valueFrom.resourceFieldRef.resource"));
             variables.put(each.text("name"), VARIABLE.matcher(value).replaceAll(used -> {
                 assertTrue(variables.containsKey(used.group(1)), () -> used.group() + " is not yet set in " + each);
                 return variables.get(used.group(1));
