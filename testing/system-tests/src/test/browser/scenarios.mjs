@@ -120,6 +120,13 @@ const scenarios = {
     await inspect(page, "timeline-phone");
     await lane("worker-2").locator(".track a").last().click();
     await see("It succeeded on worker-2");
+
+    await open("Tasks");
+    await link("Timeline by worker").click();
+    await page.getByText(/^\d+ waits? for (its|their) calls$/).first().waitFor();
+    assert.doesNotMatch(await page.getByRole("row").nth(1).innerText(), /waits for its calls/);
+    await page.getByLabel("Function").fill("ship");
+    await page.getByRole("row", { name: /waits for its calls/ }).first().waitFor();
   },
 
   async units() {

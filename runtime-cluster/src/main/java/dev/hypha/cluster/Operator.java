@@ -349,6 +349,15 @@ public final class Operator {
                 .withoutOlder();
     }
 
+    /// Finds the tasks that wait for their calls, or have made some and ended. It needs the permission `read-state`.
+    ///
+    /// @param ids the tasks to look at
+    /// @return those of each node; nodes of older versions are left out
+    /// @throws InterruptedException if interrupted while waiting
+    public Answers<List<TaskId>> parents(Collection<TaskId> ids) throws InterruptedException {
+        return ask(OperationsCalls.parents(List.copyOf(ids)), ids.isEmpty() ? List.of() : workers()).withoutOlder();
+    }
+
     /// Returns when calls ran on each node. It needs the permission `read-state`.
     ///
     /// @param query selects the calls

@@ -248,6 +248,18 @@ public final class Inspection {
         return uses;
     }
 
+    /// Finds the tasks whose time is partly that of their own calls.
+    ///
+    /// @param ids the tasks
+    /// @return those that wait here for calls which they have spawned, or have spawned some and ended
+    public List<TaskId> parents(Collection<TaskId> ids) {
+        Set<TaskId> wanted = Set.copyOf(ids);
+        Stream<TaskId> waiting = node.executions().all().stream()
+                .filter(each -> each.isBlocked() && each.familyOrNull() instanceof Family family && !family.children().isEmpty())
+                .map(Execution::id);
+        return Stream.concat(waiting, node.history().parents()).filter(wanted::contains).toList();
+    }
+
     /// When calls ran here, and how many wait.
     ///
     /// @param query selects the calls

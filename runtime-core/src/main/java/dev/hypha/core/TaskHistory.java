@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import java.util.stream.Stream;
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.inspection.CoarseClock;
@@ -264,7 +265,10 @@ final class TaskHistory {
                 .reduce(TaskPast.NONE, TaskPast::followedBy);
     }
 
-    /// The children of the last attempt that has ended here.
+    /// The kept tasks that have spawned calls.
+Stream<TaskId> parents() { return all().stream().filter(kept -> kept.fanOut().isPresent()).map(kept -> kept.task().id()); }
+
+/// The children of the last attempt that has ended here.
     Optional<FanOut> fanOutOf(TaskId id) {
         return all().stream()
                 .filter(kept -> kept.task().id().equals(id))

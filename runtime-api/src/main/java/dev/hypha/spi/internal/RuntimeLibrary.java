@@ -39,7 +39,7 @@ public final class RuntimeLibrary implements Library {
                 "totals",
                 "processors",
                 "limits",
-                "processor-uses",
+                "processor-uses", "parents",
                 "timeline",
                 "ended",
                 "past")) {

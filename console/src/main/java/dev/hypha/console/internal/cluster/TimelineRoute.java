@@ -1,5 +1,7 @@
 package dev.hypha.console.internal.cluster;
 
+import java.util.Map;
+import java.util.Set;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.console.spi.ApiRequest;
@@ -39,27 +41,28 @@ final class TimelineRoute {
             int queued,
             List<TimelineRun> runs,
             Optional<Duration> completeForSeconds) {
-        static TimelineLane of(NodeId node, NodeTimeline timeline) {
+        static TimelineLane of(NodeId node, NodeTimeline timeline, Set<TaskId> parents) {
             return new TimelineLane(
                     node,
                     ProcessorUsage.of(timeline.load()),
                     timeline.queued(),
-                    timeline.runs().stream().map(TimelineRun::of).toList(),
+                    timeline.runs().stream().map(run -> TimelineRun.of(run, parents.contains(run.id()))).toList(),
                     timeline.completeFor());
         }
     }
 
-    record TimelineRun(
+    /// @param parent whether it waits for its own calls, or has made some and ended
+record TimelineRun(
             TaskId id,
             String function,
             Optional<String> name,
             Duration startedAgoSeconds,
             Duration ranSeconds,
             Optional<OutcomeKind> outcome,
-            Optional<ProcessorUse> processorUse) {
-        static TimelineRun of(NodeTimeline.Run run) {
+            Optional<ProcessorUse> processorUse, boolean parent) {
+        static TimelineRun of(NodeTimeline.Run run, boolean parent) {
             return new TimelineRun(
-                    run.id(), run.function(), run.name(), run.startedAgo(), run.ran(), run.outcome(), run.use());
+                    run.id(), run.function(), run.name(), run.startedAgo(), run.ran(), run.outcome(), run.use(), parent);
         }
     }
 
@@ -81,8 +84,10 @@ final class TimelineRoute {
                 Duration.ofSeconds(request.get(SECONDS)),
                 Math.ceilDiv(request.get(LIMIT).intValue(), Math.max(1, inquiry.size())));
         Instant at = Instant.now();
-        List<TimelineLane> lanes = inquiry.ask(operator -> operator.timeline(query)).entrySet().stream()
-                .map(each -> TimelineLane.of(each.getKey(), each.getValue()))
+        Map<NodeId, NodeTimeline> timelines = inquiry.ask(operator -> operator.timeline(query));
+List<TaskId> ids = timelines.values().stream().flatMap(each -> each.runs().stream()).map(NodeTimeline.Run::id).toList();
+Map<NodeId, List<TaskId>> parents = inquiry.ask(operator -> operator.parents(ids));
+List<TimelineLane> lanes = timelines.entrySet().stream().map(each -> TimelineLane.of(each.getKey(), each.getValue(), Set.copyOf(parents.getOrDefault(each.getKey(), List.of()))))
                 .toList();
         return new Timeline(at, lanes, inquiry.unanswered());
     }

@@ -7,17 +7,20 @@ export function TaskLink({ task }) {
   return html`<a href="#/tasks/${task.id}">${task.name ?? task.id}</a>${task.attempt > 1 && html` <small>attempt ${task.attempt}</small>`}`;
 }
 
-export const USES = { computes: "computes", waits_by_itself: "waits by itself", waits_for_processor: "waits for a processor" };
+export const USES = {
+  computes: "computes", waits_by_itself: "waits by itself", waits_for_calls: "waits for its calls", waits_for_processor: "waits for a processor",
+};
 
 export function ProcessorUse({ task }) {
   return task?.processorUse && html`<small>${USES[task.processorUse]}</small>`;
 }
 
 /** What the calls of a worker do, as short phrases. */
-export function processorPhrases({ computing, waitingByThemselves, waitingForProcessor, abandoned }) {
+export function processorPhrases({ computing, waitingByThemselves, waitingForProcessor, abandoned }, parents = 0) {
   return [
     [computing, USES.computes, "compute"],
-    [waitingByThemselves, USES.waits_by_itself, "wait by themselves"],
+    [waitingByThemselves - parents, USES.waits_by_itself, "wait by themselves"],
+    [parents, USES.waits_for_calls, "wait for their calls"],
     [waitingForProcessor, USES.waits_for_processor, "wait for a processor"],
     [abandoned, "is abandoned", "are abandoned"],
   ].filter(([calls]) => calls > 0).map(([calls, one, many]) => `${count(calls)} ${calls === 1 ? one : many}`);

@@ -5,7 +5,9 @@ import { Filters } from "./filters.js";
 
 const PERIODS = { 10: "10 seconds", 60: "1 minute", 300: "5 minutes", 3600: "1 hour", 86400: "1 day" };
 const DEFAULTS = { seconds: 300 };
-const LEGEND = { succeeded: "good", computes: "busy", "waits by itself": "plain", "cancelled or moved": "warn", "failed or abandoned": "bad" };
+const LEGEND = {
+  succeeded: "good", computes: "busy", "waits by itself": "plain", "waits for its calls": "plain", "cancelled or moved": "warn", "failed or abandoned": "bad",
+};
 const AXIS_SECONDS_MIN = 0.1;
 /** A little more than one tick of a node's clock, by which a run may seem to overlap the one before it. */
 const OVERLAP_SECONDS = 0.03;
@@ -15,11 +17,12 @@ const LONGEST = 5;
 
 const endOf = (run) => run.startedAgoSeconds - run.ranSeconds;
 const plural = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
+const waitsForCalls = (run) => run.parent && run.processorUse === "waits_by_itself";
 const isSample = (lane) => lane.completeForSeconds !== null;
 
-function stateOf({ outcome, processorUse }) {
+function stateOf({ outcome, processorUse, parent }) {
   if (outcome && processorUse) return { state: "abandoned", tone: "bad" };
-  const state = outcome ?? USES[processorUse];
+  const state = outcome ?? USES[waitsForCalls({ processorUse, parent }) ? "waits_for_calls" : processorUse];
   return { state, tone: LEGEND[state] ?? (isFailure(outcome) ? "bad" : "warn") };
 }
 
@@ -86,7 +89,7 @@ function Lane({ lane, axis, filtered }) {
   const { placed, rows } = inRows(lane);
   const pixels = Math.min(ROW_PIXELS, LANE_PIXELS_MAX / rows);
   const others = queued - processors.waitingForProcessor;
-  const phrases = [...processorPhrases(processors), ...(others > 0 ? [`${count(others)} queued for a slot, resources or their function's limit`] : [])];
+  const phrases = [...processorPhrases(processors, runs.filter(waitsForCalls).length), ...(others > 0 ? [`${count(others)} queued for a slot, resources or their function's limit`] : [])];
   return html`<div class="lane" role="group" aria-label=${node}>
     <div>
       <b>${node}</b> ${processors.stuck && html`<${Badge} state="stuck" />`}<br />
@@ -108,11 +111,12 @@ function Run({ run, axis, top, height }) {
     style=${{ left: `${left}%`, width: `calc(${axis.percent(endOf(run)) - left}% - 1px)`, top: `${top}px`, height: `${Math.max(1, height)}px` }} />`;
 }
 
+/** Parents come last, because each lasts at least as long as the straggler for which it waits. */
 function Longest({ runs }) {
   const sorted = runs.toSorted((a, b) => b.ranSeconds - a.ranSeconds);
   return html`<section>
     <h2>Longest calls <small>the median of those drawn is ${duration(sorted[Math.floor(sorted.length / 2)].ranSeconds)}</small></h2>
-    <${Table} label="Longest calls" columns=${["Task", "Function", "State", "Node", "Ran"]} rows=${sorted.slice(0, LONGEST)}
+    <${Table} label="Longest calls" columns=${["Task", "Function", "State", "Node", "Ran"]} rows=${sorted.toSorted((a, b) => a.parent - b.parent).slice(0, LONGEST)}
       cells=${(run) => [html`<${TaskLink} task=${run} />`, short(run.function), html`<${Badge} ...${stateOf(run)} />`, run.node, duration(run.ranSeconds)]} />
   </section>`;
 }

@@ -156,7 +156,8 @@ class BrowserTest {
         Placement first = Placement.onNode(new NodeId("worker-1"));
         Placement second = Placement.onNode(new NodeId("worker-2"));
         try (ClusterRuntime nightly = joining("nightly").client().start()) {
-            JoinHandle<Integer> straggler =
+            JoinHandle<String> parent = client.spawn(ShopCalls.ship(1).on(first));
+JoinHandle<Integer> straggler =
                     nightly.spawn(ShopCalls.inventory(900).on(second).named("<b>hall</b>"));
             for (int order = 10; order < 22; order += 3) {
                 for (JoinHandle<Long> each : List.of(
@@ -173,6 +174,7 @@ class BrowserTest {
                 run("timeline");
             } finally {
                 straggler.cancel();
+parent.cancel();
             }
         }
     }

@@ -121,7 +121,9 @@ public final class Checker {
         Plan plan = call.plan();
         boolean onBothSides = plan.has(Feature.DETACHED) && plan.has(Feature.RETRIES) && around.any(BROKEN_CONNECTION);
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
-        Set<String> seen = new HashSet<>();
+// An idempotent run that a drain has cancelled uses no attempt.
+long cutOff = around.any(CUT_OFF) ? call.all(Kind.STOPPED).stream().filter(each -> each.detail().equals("CANCELLED")).count() : 0;
+Set<String> seen = new HashSet<>();
         for (CallEvent start : call.all(Kind.STARTED)) {
             require(
                     seen.add(start.task() + "/" + start.attempt()) || onBothSides,
@@ -129,7 +131,7 @@ public final class Checker {
                     Invariant.AT_MOST_ONCE,
                     "an attempt ran twice");
             require(
-                    start.attempt() <= (plan.has(Feature.RETRIES) ? Plan.ATTEMPTS : 1) || mayMove,
+                    start.attempt() <= (plan.has(Feature.RETRIES) ? Plan.ATTEMPTS + cutOff : 1) || mayMove,
                     call,
                     Invariant.AT_MOST_ONCE,
                     "too many attempts");
