@@ -1,5 +1,6 @@
 package dev.hypha.cli;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -37,4 +38,10 @@ class HelpPagesTest {
             }
         }
     }
+
+@Test
+void theHelpOfANodeBeginsWithWhatEachNeedsAndGroupsTls() {
+String help = Main.commandLine(Surroundings.ofThisProcess()).getSubcommands().get("node").getUsageMessage(CommandLine.Help.Ansi.OFF);
+assertTrue(help.matches("(?s)[^-]*--listen[^-]*--peer[^-]*--class-path.*TLS and permissions:.*--trust.*--crl.*Other options:.*"), help);
+}
 }

@@ -1,5 +1,9 @@
 package dev.hypha.cluster;
 
+import dev.hypha.Placement;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.hypha.CallFailedException;
+import dev.hypha.NodeId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -101,19 +105,21 @@ class StartAndStopTest {
     }
 
     @Test
-    void aCallThatOutlastsTheDrainIsRetriedAsAfterAKill() throws InterruptedException {
+    void anIdempotentCallThatOutlastsTheDrainRunsAgainUnlessItIsPinnedOrExcluded() throws InterruptedException {
         ClusterRuntime stopping = start(worker("a"));
         start(worker("other").taint(Taint.noSchedule("full"))); // through it the client learns of the next worker
         ClusterRuntime client = start(ClusterRuntime.builder().client());
         Call<String> call = StartAndStopTestCalls.report(probe.name());
         JoinHandle<String> once = client.spawn(call);
         JoinHandle<String> retried = client.spawn(call.retrying(RetryPolicy.upTo(2)));
-        probe.await("started", 2);
-        assertFalse(stopping.drain(Duration.ZERO).clean());
-        assertEquals(new Outcome.Failed<>(call, new Failure.Cancelled(true, false)), once.outcome());
+        List<JoinHandle<String>> staying = List.of(client.spawn(call.on(Placement.onNode(new NodeId("a")))), client.spawn(call.retrying(RetryPolicy.NEVER.unless(Failure.Evicted.class::isInstance))));
+probe.await("started", 4);
+assertFalse(stopping.drain(Duration.ZERO).clean());
+for (JoinHandle<String> each : staying) { assertEquals(new Failure.Cancelled(true, false), assertThrows(CallFailedException.class, each::join).failure()); }
         started.remove(stopping);
         start(worker("b"));
         probe.open();
         assertEquals("b", retried.join());
+assertEquals("b", once.join());
     }
 }

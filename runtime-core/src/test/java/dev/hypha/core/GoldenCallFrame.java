@@ -1,5 +1,6 @@
 package dev.hypha.core;
 
+import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
@@ -124,6 +125,7 @@ enum GoldenCallFrame {
     UNIT_COMPLETE(new UnitFrame.Complete()),
     CHECKPOINT(checkpointFrame(), checkpoint()),
     AVOIDED(avoided(), avoided()),
+UNSENT(new UnsentFrame(Map.of(7L, 300L)), new UnsentFrame(Map.of(7L, 300L))),
     GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_CUTS_OFF, 0), null),
     QUEUED(new ControlFrame(FrameType.QUEUED, 0, 9), null),
     QUEUED_FOR_PROCESSOR(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, 9), null),
@@ -223,7 +225,8 @@ enum GoldenCallFrame {
             case PROGRESS -> ProgressFrame.read(in);
             case FACTS -> FactsFrame.read(in);
             case FUNCTIONS -> FunctionsFrame.read(in);
-            case AVOIDED -> AvoidedFrame.read(in);
+            case UNSENT -> UnsentFrame.read(in);
+case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
             case PROCEED_RANGE -> RangeFrame.count(flags, in);
