@@ -132,7 +132,7 @@ public final class HyphaMetrics {
             "hypha.processor.waiting.work",
             GAUGE,
             "s",
-            "Estimated processor time of the tasks on this node that wait for a processor.",
+            "Estimated processor time of the tasks that wait for this node, here or at their callers.",
             NODE);
 
     static final Metric TASK_LIMIT = metric(

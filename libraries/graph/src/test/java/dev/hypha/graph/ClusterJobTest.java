@@ -1,5 +1,8 @@
 package dev.hypha.graph;
 
+import java.util.Set;
+import dev.hypha.testkit.internal.Await;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import static dev.hypha.graph.JobStatuses.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -100,7 +103,24 @@ class ClusterJobTest {
         }
     }
 
-    private static boolean isHalted(JobStatus status) {
+    private static List<Map<String, Long>> metric(LocalRuntime runtime, String name) {
+return NodeBridge.of(runtime).group().stream().map(node -> node.metrics().read("hypha.graph." + name)).toList();
+}
+
+@Test
+void workersHaveABacklogUntilTheyHaveComputed() throws InterruptedException, IOException {
+Path slow = Files.createFile(folder.resolve("slow"));
+try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
+SubmittedJob job = GraphCluster.submit(runtime, job("ranks", "slow-pagerank", Map.of("iterations", "9999", "stop-at", "2", "while", slow.toString())).build());
+Await.until(() -> metric(runtime, "backlog").stream().allMatch(it -> it.getOrDefault("ranks", 0L) > 0));
+job.pause();
+Files.delete(slow);
+await(job, ClusterJobTest::isHalted);
+assertEquals(Set.of(Map.of("ranks", 0L)), Set.copyOf(metric(runtime, "backlog")));
+job.cancel();
+}}
+
+private static boolean isHalted(JobStatus status) {
         return status.news().progress().phase() == JobProgress.Phase.PAUSED;
     }
 
@@ -208,6 +228,9 @@ class ClusterJobTest {
             GraphException failure = assertThrows(GraphException.class, job::join);
             assertTrue(failure.getMessage().contains("HYP-GRAPH-001"), failure::getMessage);
             assertTrue(failure.getMessage().contains("missing.e"), failure::getMessage);
+Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 1L)));
+GraphCluster.submit(runtime, job("lost", "wcc", Map.of()).execution(Execution.of(2)).build()).join();
+Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 0L)));
         }
     }
 

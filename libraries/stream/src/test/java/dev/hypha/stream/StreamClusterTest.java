@@ -1,5 +1,6 @@
 package dev.hypha.stream;
 
+import dev.hypha.testkit.internal.Await;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -70,7 +71,11 @@ class StreamClusterTest {
                 .read("hypha.stream." + name);
     }
 
-    private void finish() throws InterruptedException {
+    private List<Long> ofAllNodes(String metric) {
+return cluster.workers().stream().flatMap(node -> NodeServices.of(cluster.runtime(node)).metrics().read("hypha.stream." + metric).values().stream()).toList();
+}
+
+private void finish() throws InterruptedException {
         source.endAll();
         assertEquals(StreamStatus.State.DONE, job.join().state());
         assertSameBag(
@@ -167,5 +172,6 @@ class StreamClusterTest {
     void theCauseOfAFailureReachesTheClient() {
         source.send(1, Broken.of("line 3", "it is no JSON", new byte[0]));
         assertHas(assertThrows(StreamException.class, job::join), "HYP-STREAM-005 the input 'in' cannot read line 3");
+Await.until(() -> ofAllNodes("failed").contains(1L));
     }
 }

@@ -118,7 +118,8 @@ class UnitCommandTest {
         expect(0, "4", "wasm run words.wasm count --input-file text.txt");
         expect(1, "HYP-WASM-004", "wasm run words.wasm count --input-file text.txt --fuel 5");
         expect(1, "count", "wasm run words.wasm cuont");
-        expect(2, "not a size", "wasm run words.wasm count --memory much");
+        expect(0, "4", "wasm run words.wasm count --input-file text.txt --memory 1.5GB --output-limit 1.5GB");
+expect(2, "not a size", "wasm run words.wasm count --memory much");
 
         expect(
                 0,

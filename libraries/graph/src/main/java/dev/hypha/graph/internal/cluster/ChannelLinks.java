@@ -1,5 +1,6 @@
 package dev.hypha.graph.internal.cluster;
 
+import java.util.concurrent.atomic.LongAdder;
 import static dev.hypha.graph.internal.EngineAccess.access;
 
 import dev.hypha.ChannelException;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelLinks implements Links {
     private final int worker;
     private final List<Peer> peers = new ArrayList<>();
+private final LongAdder received = new LongAdder();
+/// The bytes of the last exchange, until the worker has processed them.
+private volatile long inWork;
 
     private record Peer(
             int worker, ChannelSender sender, ChannelReceiver receiver, ColumnWriter writer, ColumnReader reader) {}
@@ -44,7 +48,8 @@ public final class ChannelLinks implements Links {
                     if (read < 0) {
                         throw new ChannelException("HYP-GRAPH-003 worker " + from + " has ended");
                     }
-                    return read;
+                    links.received.add(read);
+return read;
                 });
                 links.peers.add(new Peer(other, sender, receiver, access().writer(sender::write), reader));
             }
@@ -54,7 +59,8 @@ public final class ChannelLinks implements Links {
 
     @Override
     public void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException {
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+        processed();
+AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         Thread self = Thread.currentThread();
         List<Thread> listeners = new ArrayList<>();
         for (Peer peer : peers) {
@@ -91,6 +97,7 @@ public final class ChannelLinks implements Links {
             Thread.interrupted();
             rethrow(failure.get());
         }
+inWork = received.sumThenReset();
     }
 
     private void rethrow(@Nullable Throwable failure) throws IOException {
@@ -103,8 +110,10 @@ public final class ChannelLinks implements Links {
         }
     }
 
-    /// What other workers have sent, and this one has not read. For any thread.
-long unread() { return peers.stream().mapToLong(peer -> peer.receiver().unread()).sum(); }
+    /// What other workers have sent, and this one has not processed. For any thread.
+long backlog() { return inWork + peers.stream().mapToLong(peer -> peer.receiver().unread()).sum(); }
+
+void processed() { inWork = 0; }
 
 @Override
     public long bytesSent() {

@@ -178,10 +178,11 @@ public final class EngineFunctions {
                 ChannelLinks links = ChannelLinks.open(task, start);
 JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
                 Worker worker = worker(task, spec, start, links, store, reports)) {
-            metrics.gauge("hypha.graph.unread", () -> Optional.of(links.unread()));
+            metrics.gauge("hypha.graph.backlog", () -> Optional.of(links.backlog()));
 @Nullable Command command = start.first();
             while (command != null && !(command instanceof Command.Stop)) {
                 Optional<Report> report = worker.perform(command);
+links.processed();
                 if (report.isPresent()) {
                     report(reports, report.get());
                 }
