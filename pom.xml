@@ -154,7 +154,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <fory.version>1.6.0</fory.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <endive.version>1.0.0</endive.version>
+    <endive.version>1.1.0</endive.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson3.version>3.1.8</jackson3.version>
     <javapoet.version>0.22.0</javapoet.version>

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a guest gets, and where it is stopped.
 @Timeout(240)
@@ -188,5 +191,22 @@ class GuestTest {
         }
         assertEquals(List.of(3, 2), lengths);
         assertFails(() -> LocalModule.load("pair", module, granted.fixedHost(), Map.of(), host), "error_get");
+    }
+
+    /// Read without their sign, these indexes look like the codes of value types.
+    @ParameterizedTest
+    @ValueSource(ints = {64, 111, 126, 127})
+    void aBlockMayHaveAnyTypeOfItsModule(int index) throws Exception {
+        IntFunction<String> twoBytes = number -> "%02x%02x".formatted((number & 127) | 128, number >> 7);
+        String types = "01" + twoBytes.apply(4 * index + 7) + twoBytes.apply(index + 1) + "6000017f".repeat(index)
+                + "6000027f7f";
+        String addsTwoResults = "0a0d010b0002" + twoBytes.apply(index) + "410041000b6a0b";
+        byte[] bytes = HexFormat.of()
+                .parseHex("0061736d01000000" + types + "03020100" + "0707010372756e0000" + addsTwoResults);
+        for (WasmOptions options : List.of(WasmOptions.DEFAULT, WasmOptions.DEFAULT.metered(1_000))) {
+            try (LocalModule module = LocalModule.load("pair", bytes, options, Map.of(), HostFunctions.NONE)) {
+                assertEquals("", Guests.text(module, "run", ""));
+            }
+        }
     }
 }
