@@ -1,8 +1,8 @@
 package dev.hypha.cli;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.cli.internal.support.CommandGroup;
 import dev.hypha.cli.internal.support.Surroundings;
@@ -39,9 +39,15 @@ class HelpPagesTest {
         }
     }
 
-@Test
-void theHelpOfANodeBeginsWithWhatEachNeedsAndGroupsTls() {
-String help = Main.commandLine(Surroundings.ofThisProcess()).getSubcommands().get("node").getUsageMessage(CommandLine.Help.Ansi.OFF);
-assertTrue(help.matches("(?s)[^-]*--listen[^-]*--peer[^-]*--class-path.*TLS and permissions:.*--trust.*--crl.*Other options:.*"), help);
-}
+    @Test
+    void theHelpOfANodeBeginsWithWhatEachNeedsAndGroupsTls() {
+        String help = Main.commandLine(Surroundings.ofThisProcess())
+                .getSubcommands()
+                .get("node")
+                .getUsageMessage(CommandLine.Help.Ansi.OFF);
+        assertTrue(
+                help.matches(
+                        "(?s)[^-]*--listen[^-]*--peer[^-]*--class-path.*TLS and permissions:.*--trust.*--crl.*Other options:.*"),
+                help);
+    }
 }

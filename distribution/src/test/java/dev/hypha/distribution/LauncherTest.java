@@ -92,8 +92,9 @@ class LauncherTest {
             String help = shell("hypha " + command + " --help");
             assertTrue(help.startsWith("Usage: ") && !help.contains("./hypha "), help);
         }
-        assertTrue(shell("hypha --help").matches("(?s).*\nStart:.* run .*\nCalls:.*\nLibraries:.* sql .*\nOperate:.* node .*\nExample.*"));
-assertTrue(shell("hypha node ls -h").startsWith("Usage: hypha node ls"));
+        assertTrue(shell("hypha --help")
+                .matches("(?s).*\nStart:.* run .*\nCalls:.*\nLibraries:.* sql .*\nOperate:.* node .*\nExample.*"));
+        assertTrue(shell("hypha node ls -h").startsWith("Usage: hypha node ls"));
         assertFalse(shell("hypha --help").contains("bench"));
         assertTrue(shell("hypha bench || true").contains("needs a checkout"));
         assertEquals(

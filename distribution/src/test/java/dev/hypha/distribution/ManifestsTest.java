@@ -1,10 +1,10 @@
 package dev.hypha.distribution;
 
-import dev.hypha.NodeId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hypha.NodeId;
 import dev.hypha.cluster.ClusterConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,8 +59,16 @@ class ManifestsTest {
                 : 0;
         for (Workload group : overlay.workers()) {
             assertEquals(size, config(group).fencing().clusterSize());
-            assertEquals(size > 0 ? "" : variables(new Workload(overlay.get("StatefulSet", "hypha"))).get("HYPHA_COORDINATION_MEMBERS"), config(group).quorumMembers().stream().map(NodeId::name).sorted().collect(Collectors.joining(",")));
-assertEquals("QUORUM", config(group).fencing().policy().name());
+            assertEquals(
+                    size > 0
+                            ? ""
+                            : variables(new Workload(overlay.get("StatefulSet", "hypha")))
+                                    .get("HYPHA_COORDINATION_MEMBERS"),
+                    config(group).quorumMembers().stream()
+                            .map(NodeId::name)
+                            .sorted()
+                            .collect(Collectors.joining(",")));
+            assertEquals("QUORUM", config(group).fencing().policy().name());
         }
     }
 
@@ -84,8 +92,8 @@ assertEquals("QUORUM", config(group).fencing().policy().name());
         for (Yaml autoscaler : overlay.all("HorizontalPodAutoscaler")) {
             Yaml group = overlay.get("StatefulSet", autoscaler.text("spec.scaleTargetRef.name"));
             assertFalse(group.has("spec.replicas"));
-assertTrue(new Workload(group).pod().number("terminationGracePeriodSeconds") > 3600);
-assertEquals("1h", variables(new Workload(group)).get("HYPHA_DRAIN_TIMEOUT"));
+            assertTrue(new Workload(group).pod().number("terminationGracePeriodSeconds") > 3600);
+            assertEquals("1h", variables(new Workload(group)).get("HYPHA_DRAIN_TIMEOUT"));
             assertFalse(variables(new Workload(group)).containsKey("HYPHA_COORDINATION_ALGORITHM"));
         }
     }
@@ -154,21 +162,30 @@ assertEquals("1h", variables(new Workload(group)).get("HYPHA_DRAIN_TIMEOUT"));
     }
 
     @Test
-void workersCountTheProcessorsThatTheyRequestAndHaveADiskAndAnAccount() throws IOException {
-for (Workload group : overlay.workers()) {
-assertEquals(Map.of("hypha.processors", 1L), config(group).identity().resources());
-assertTrue(group.container().has("resources.requests.ephemeral-storage"));
-assertEquals("hypha", overlay.get("ServiceAccount", group.pod().text("serviceAccountName")).text("metadata.namespace"));
-}}
+    void workersCountTheProcessorsThatTheyRequestAndHaveADiskAndAnAccount() throws IOException {
+        for (Workload group : overlay.workers()) {
+            assertEquals(
+                    Map.of("hypha.processors", 1L), config(group).identity().resources());
+            assertTrue(group.container().has("resources.requests.ephemeral-storage"));
+            assertEquals(
+                    "hypha",
+                    overlay.get("ServiceAccount", group.pod().text("serviceAccountName"))
+                            .text("metadata.namespace"));
+        }
+    }
 
-@Test
-void corePodsAvoidEachOthersZones() {
-Yaml term = new Workload(overlay.get("StatefulSet", "hypha")).pod().list("affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution").getFirst().at("podAffinityTerm");
-assertEquals("topology.kubernetes.io/zone", term.text("topologyKey"));
-assertEquals(Set.of("hypha"), selected(term.map("labelSelector.matchLabels")));
-}
+    @Test
+    void corePodsAvoidEachOthersZones() {
+        Yaml term = new Workload(overlay.get("StatefulSet", "hypha"))
+                .pod()
+                .list("affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution")
+                .getFirst()
+                .at("podAffinityTerm");
+        assertEquals("topology.kubernetes.io/zone", term.text("topologyKey"));
+        assertEquals(Set.of("hypha"), selected(term.map("labelSelector.matchLabels")));
+    }
 
-private Stream<Workload> workloads() {
+    private Stream<Workload> workloads() {
         return overlay.all("StatefulSet", "Deployment").stream().map(Workload::new);
     }
 

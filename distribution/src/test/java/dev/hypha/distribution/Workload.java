@@ -31,11 +31,11 @@ record Workload(Yaml manifest) {
     }
 
     private String requestedProcessors() {
-String cpu = container().text("resources.requests.cpu");
-return cpu.endsWith("m") ? Integer.toString(Math.ceilDiv(Integer.parseInt(cpu.replace("m", "")), 1000)) : cpu;
-}
+        String cpu = container().text("resources.requests.cpu");
+        return cpu.endsWith("m") ? Integer.toString(Math.ceilDiv(Integer.parseInt(cpu.replace("m", "")), 1000)) : cpu;
+    }
 
-/// The variables of one pod. As in Kubernetes, each can refer only to those before it.
+    /// The variables of one pod. As in Kubernetes, each can refer only to those before it.
     Map<String, String> environment(String pod, String address) {
         Map<String, String> fields = Map.of(
                 "metadata.name",
@@ -43,11 +43,17 @@ return cpu.endsWith("m") ? Integer.toString(Math.ceilDiv(Integer.parseInt(cpu.re
                 "metadata.namespace",
                 manifest.text("metadata.namespace"),
                 "status.podIP",
-                address, "requests.cpu", requestedProcessors());
+                address,
+                "requests.cpu",
+                requestedProcessors());
         Map<String, String> variables = new LinkedHashMap<>();
         for (Yaml each : container().list("env")) {
-            String value =
-                    each.has("value") ? each.text("value") : fields.get(each.text(each.has("valueFrom.fieldRef") ? "valueFrom.fieldRef.fieldPath" : "valueFrom.resourceFieldRef.resource"));
+            String value = each.has("value")
+                    ? each.text("value")
+                    : fields.get(each.text(
+                            each.has("valueFrom.fieldRef")
+                                    ? "valueFrom.fieldRef.fieldPath"
+                                    : "valueFrom.resourceFieldRef.resource"));
             variables.put(each.text("name"), VARIABLE.matcher(value).replaceAll(used -> {
                 assertTrue(variables.containsKey(used.group(1)), () -> used.group() + " is not yet set in " + each);
                 return variables.get(used.group(1));

@@ -1,10 +1,10 @@
 package dev.hypha.spi;
 
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +15,7 @@ public final class MemorySizes {
 
     private static final BigDecimal BYTES_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
-private MemorySizes() {}
+    private MemorySizes() {}
 
     /// Reads a size. It must have a unit, because whoever writes `500` does not mean bytes.
     ///

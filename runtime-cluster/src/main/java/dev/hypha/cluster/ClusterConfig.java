@@ -1,6 +1,5 @@
 package dev.hypha.cluster;
 
-import java.util.stream.Collectors;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.core.NodeOptions;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -171,7 +171,7 @@ public record ClusterConfig(
                 ConfigKey.CLOSE_ON_SHUTDOWN.text(),
                 ConfigKey.EXIT_WHEN_STUCK_FOR.text(),
                 ConfigKey.QUORUM_MEMBERS.text(),
-ConfigKey.REPLICA.text(),
+                ConfigKey.REPLICA.text(),
                 ConfigKey.SLOW_START.text(),
                 ConfigKey.NODE_SETUPS.text(),
                 ConfigKey.LOG_CONTEXT_KEYS.text(),

@@ -1,7 +1,5 @@
 package dev.hypha.cluster;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.hypha.NodeId;
 import dev.hypha.Taint;
 import dev.hypha.checkpoint.CheckpointStore;
@@ -29,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Describes a [ClusterRuntime]. A worker must [#listen], or it must be a [#client].
 public final class ClusterRuntimeBuilder {

@@ -63,7 +63,7 @@ final class ClusterSettings {
     final List<Supplier<Discovery>> discovery = new ArrayList<>();
     FencingPolicy fencing = FencingPolicy.AUTO;
     int clusterSize;
-Set<NodeId> quorumMembers = Set.of();
+    Set<NodeId> quorumMembers = Set.of();
     MembershipOptions membership = MembershipOptions.DEFAULT;
     final Map<String, String> labels = new LinkedHashMap<>();
     final List<Taint> taints = new ArrayList<>();
@@ -144,8 +144,10 @@ Set<NodeId> quorumMembers = Set.of();
         network.discovery().forEach(way -> discovery.add(way::create));
         fencing = config.fencing().policy();
         clusterSize(config.fencing().clusterSize());
-        if (!config.quorumMembers().isEmpty()) { quorumMembers = config.quorumMembers(); }
-insecure = network.insecure();
+        if (!config.quorumMembers().isEmpty()) {
+            quorumMembers = config.quorumMembers();
+        }
+        insecure = network.insecure();
         closeOnShutdown = config.closeOnShutdown();
         exitWhenStuckFor = config.exitWhenStuckFor().or(() -> exitWhenStuckFor);
         slowStart = slowStart && config.slowStart();
@@ -198,9 +200,9 @@ insecure = network.insecure();
                     + " of its own; name one node in coordination.members, or use raft");
         }
         if (!quorumMembers.isEmpty() && fencing != FencingPolicy.AUTO && fencing != FencingPolicy.QUORUM) {
-throw contradiction("quorum-members has no effect with the fencing " + fencing + "; remove one of them");
-}
-if (security != null && insecure) {
+            throw contradiction("quorum-members has no effect with the fencing " + fencing + "; remove one of them");
+        }
+        if (security != null && insecure) {
             throw contradiction("insecure allows plaintext, but a certificate is configured; remove one of them");
         }
     }

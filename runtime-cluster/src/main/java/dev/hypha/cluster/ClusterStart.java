@@ -1,9 +1,7 @@
 package dev.hypha.cluster;
 
-import java.util.LinkedHashMap;
-import dev.hypha.NodeId;
-import java.util.Set;
 import dev.hypha.NodeFacts;
+import dev.hypha.NodeId;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.codec.CatalogueSet;
 import dev.hypha.core.Catalogues;
@@ -35,8 +33,10 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +118,12 @@ record ClusterStart(
                 settings.connectTimeout,
                 settings.replicaIfTaken,
                 settings.transport);
-        Society society = new Society(settings.membership, settings.fencing, settings.clusterSize, settings.quorumMembers);
-Map<String, String> labels = new LinkedHashMap<>(settings.labels);
-if (!settings.client) { labels.putAll(QuorumGuard.policy(society).labels()); }
+        Society society =
+                new Society(settings.membership, settings.fencing, settings.clusterSize, settings.quorumMembers);
+        Map<String, String> labels = new LinkedHashMap<>(settings.labels);
+        if (!settings.client) {
+            labels.putAll(QuorumGuard.policy(society).labels());
+        }
         PreparedNode prepared = settings.client
                 ? PreparedNode.without(settings.bindings)
                 : settings.setups.prepare(names.node().name(), settings.bindings);

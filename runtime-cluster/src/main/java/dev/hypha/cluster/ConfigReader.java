@@ -198,9 +198,12 @@ final class ConfigReader {
         if (!contextKeys.isEmpty()) {
             said.put(ConfigKey.LOG_CONTEXT_KEYS.text(), String.join(",", contextKeys));
         }
-        List<String> members = list(ConfigKey.QUORUM_MEMBERS, "names of nodes, not addresses", name -> new NodeId(name).name());
-if (!members.isEmpty()) { said.put(ConfigKey.QUORUM_MEMBERS.text(), String.join(",", members)); }
-said.putAll(CoordinationReader.read(settings));
+        List<String> members =
+                list(ConfigKey.QUORUM_MEMBERS, "names of nodes, not addresses", name -> new NodeId(name).name());
+        if (!members.isEmpty()) {
+            said.put(ConfigKey.QUORUM_MEMBERS.text(), String.join(",", members));
+        }
+        said.putAll(CoordinationReader.read(settings));
         said.putAll(SectionReader.readAll(settings));
         return new Observing(said);
     }

@@ -246,10 +246,12 @@ final class Operations {
     }
 
     /// Returns those of some tasks that wait for their calls, or have made some and ended.
-@DistributedFunction(name = "dev.hypha.cluster.parents", idempotent = true)
-List<TaskId> parents(List<TaskId> ids) { return started().inspection().parents(ids); }
+    @DistributedFunction(name = "dev.hypha.cluster.parents", idempotent = true)
+    List<TaskId> parents(List<TaskId> ids) {
+        return started().inspection().parents(ids);
+    }
 
-/// Returns when calls ran on the node.
+    /// Returns when calls ran on the node.
     @DistributedFunction(name = "dev.hypha.cluster.timeline", idempotent = true)
     NodeTimeline timeline(TimelineQuery query) {
         return started().inspection().timeline(query);

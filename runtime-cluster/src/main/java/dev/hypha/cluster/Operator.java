@@ -355,7 +355,8 @@ public final class Operator {
     /// @return those of each node; nodes of older versions are left out
     /// @throws InterruptedException if interrupted while waiting
     public Answers<List<TaskId>> parents(Collection<TaskId> ids) throws InterruptedException {
-        return ask(OperationsCalls.parents(List.copyOf(ids)), ids.isEmpty() ? List.of() : workers()).withoutOlder();
+        return ask(OperationsCalls.parents(List.copyOf(ids)), ids.isEmpty() ? List.of() : workers())
+                .withoutOlder();
     }
 
     /// Returns when calls ran on each node. It needs the permission `read-state`.

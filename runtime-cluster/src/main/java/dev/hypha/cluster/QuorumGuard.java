@@ -1,12 +1,12 @@
 package dev.hypha.cluster;
 
-import java.util.Set;
 import dev.hypha.ClusterView;
 import dev.hypha.core.FencePolicy;
 import dev.hypha.core.Node;
 import dev.hypha.membership.QuorumPolicy;
 import dev.hypha.membership.Standing;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Raises the fence of a node while its part of the cluster has no quorum, and publishes this. Used by the thread of
@@ -21,7 +21,9 @@ final class QuorumGuard {
     QuorumGuard(Node node, ClusterStart.Society society) {
         this.node = node;
         this.policy = policy(society);
-        this.needsOthers = (society.members().isEmpty() ? society.clusterSize() > 1 : !society.members().equals(Set.of(node.self().id())))
+        this.needsOthers = (society.members().isEmpty()
+                        ? society.clusterSize() > 1
+                        : !society.members().equals(Set.of(node.self().id())))
                 && (society.fencing() == FencingPolicy.AUTO || society.fencing() == FencingPolicy.QUORUM);
     }
 
@@ -36,8 +38,10 @@ final class QuorumGuard {
     static QuorumPolicy policy(ClusterStart.Society society) {
         int size = society.clusterSize();
         QuorumPolicy ofAll = size > 0 ? QuorumPolicy.ofSize(size) : QuorumPolicy.learned();
-if (!society.members().isEmpty()) { return QuorumPolicy.ofMembers(society.members(), ofAll); }
-return switch (society.fencing()) {
+        if (!society.members().isEmpty()) {
+            return QuorumPolicy.ofMembers(society.members(), ofAll);
+        }
+        return switch (society.fencing()) {
             case AUTO -> size > 0 ? ofAll : QuorumPolicy.off();
             case QUORUM -> ofAll;
             case STATIC_OLDEST -> QuorumPolicy.oldest();

@@ -1,8 +1,8 @@
 package dev.hypha.cluster;
 
-import dev.hypha.spi.MemorySizes;
 import dev.hypha.checkpoint.internal.StorePaths;
 import dev.hypha.cluster.Settings.Setting;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
 import dev.hypha.spi.internal.Durations;
@@ -96,7 +96,7 @@ final class SectionReader implements Section {
             case FLAG, SWITCH -> reader.parse(setting, text, "true or false", ConfigReader::truth);
             case NUMBER -> reader.parse(setting, text, "a whole number", it -> Long.parseLong(it.replace("_", "")));
             case SIZE -> reader.parse(setting, text, "a size such as 500MB or 1.5GB", MemorySizes::parseBytes);
-case DURATION -> reader.parse(setting, text, "a duration such as 500ms, 5s, 2m or PT5S", Durations::parse);
+            case DURATION -> reader.parse(setting, text, "a duration such as 500ms, 5s, 2m or PT5S", Durations::parse);
             case PATH ->
                 namesBucket(key, text) ? Optional.of(text) : reader.parse(setting, text, "a path", settings::path);
         };

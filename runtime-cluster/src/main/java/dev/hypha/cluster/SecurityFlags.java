@@ -26,7 +26,10 @@ final class SecurityFlags {
     @Option(names = "--trust", paramLabel = "FILE", description = "The certificates of the trusted authorities in PEM.")
     private @Nullable Path trust;
 
-    @Option(names = "--crl", paramLabel = "FILE", description = "The revocation lists of the trusted authorities in PEM.")
+    @Option(
+            names = "--crl",
+            paramLabel = "FILE",
+            description = "The revocation lists of the trusted authorities in PEM.")
     private @Nullable Path revocations;
 
     /// Adds the given flags to the settings.

@@ -1,16 +1,16 @@
 package dev.hypha.cluster;
 
-import dev.hypha.Placement;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.hypha.CallFailedException;
-import dev.hypha.NodeId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hypha.Call;
+import dev.hypha.CallFailedException;
 import dev.hypha.Failure;
 import dev.hypha.JoinHandle;
+import dev.hypha.NodeId;
 import dev.hypha.Outcome;
+import dev.hypha.Placement;
 import dev.hypha.RetryPolicy;
 import dev.hypha.Taint;
 import dev.hypha.TaskContext;
@@ -112,14 +112,20 @@ class StartAndStopTest {
         Call<String> call = StartAndStopTestCalls.report(probe.name());
         JoinHandle<String> once = client.spawn(call);
         JoinHandle<String> retried = client.spawn(call.retrying(RetryPolicy.upTo(2)));
-        List<JoinHandle<String>> staying = List.of(client.spawn(call.on(Placement.onNode(new NodeId("a")))), client.spawn(call.retrying(RetryPolicy.NEVER.unless(Failure.Evicted.class::isInstance))));
-probe.await("started", 4);
-assertFalse(stopping.drain(Duration.ZERO).clean());
-for (JoinHandle<String> each : staying) { assertEquals(new Failure.Cancelled(true, false), assertThrows(CallFailedException.class, each::join).failure()); }
+        List<JoinHandle<String>> staying = List.of(
+                client.spawn(call.on(Placement.onNode(new NodeId("a")))),
+                client.spawn(call.retrying(RetryPolicy.NEVER.unless(Failure.Evicted.class::isInstance))));
+        probe.await("started", 4);
+        assertFalse(stopping.drain(Duration.ZERO).clean());
+        for (JoinHandle<String> each : staying) {
+            assertEquals(
+                    new Failure.Cancelled(true, false),
+                    assertThrows(CallFailedException.class, each::join).failure());
+        }
         started.remove(stopping);
         start(worker("b"));
         probe.open();
         assertEquals("b", retried.join());
-assertEquals("b", once.join());
+        assertEquals("b", once.join());
     }
 }

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.channels.ChannelInlets;
 import dev.hypha.core.internal.frames.AvoidedFrame;
@@ -14,6 +13,7 @@ import dev.hypha.core.internal.frames.IdRing;
 import dev.hypha.core.internal.frames.RangeFrame;
 import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.UnitFrame;
+import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.spi.ValueCodec;
 import dev.hypha.spi.WireException;
 import dev.hypha.spi.internal.ErrorGuard;
@@ -72,7 +72,7 @@ final class CalleeSession implements FrameHandler {
     /// Why the caller avoids this node, by function.
     private volatile Map<String, String> avoided = Map.of();
     /// The numbers of calls that wait at the caller, by function.
-private volatile Map<Long, Long> unsent = Map.of();
+    private volatile Map<Long, Long> unsent = Map.of();
 
     CalleeSession(NodeParts node, Connection connection) {
         this.node = node;
@@ -113,7 +113,7 @@ private volatile Map<Long, Long> unsent = Map.of();
                 StartConsent.proceed(node, executions, frame.id(), RangeFrame.count(frame.flags(), frame.body()));
             case FrameType.AVOIDED -> avoided = AvoidedFrame.read(frame.body()).reasons();
             case FrameType.UNSENT -> unsent = UnsentFrame.read(frame.body()).calls();
-case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
+            case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
             case FrameType.FORMS -> agreed = node.agreements().accept(frame.body());
             case FrameType.GOSSIP -> node.gossip().received(connection, frame.body());
             case FrameType.MESSAGE -> node.services().received(connection, frame);
@@ -249,9 +249,11 @@ case FrameType.VOTE -> node.peers().witnesses().onRequest(connection, frame);
                 : avoided.entrySet().stream().map(each -> new Avoidance(caller, each.getKey(), each.getValue()));
     }
 
-    Map<Long, Long> unsent() { return closed ? Map.of() : unsent; }
+    Map<Long, Long> unsent() {
+        return closed ? Map.of() : unsent;
+    }
 
-void tell(FactsFrame facts) {
+    void tell(FactsFrame facts) {
         connection.send(facts);
     }
 

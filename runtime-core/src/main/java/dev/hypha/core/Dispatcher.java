@@ -29,22 +29,24 @@ final class Dispatcher {
     private final OpenCalls open = new OpenCalls();
     private final WorkerWaits workerWaits;
     private final Attempts attempts;
-private final UnsentCalls unsent;
+    private final UnsentCalls unsent;
 
     Dispatcher(NodeParts node) {
         this.node = node;
         this.workerWaits = new WorkerWaits(node);
         this.attempts = new Attempts(node);
-this.unsent = new UnsentCalls(node);
+        this.unsent = new UnsentCalls(node);
     }
 
     Attempts attempts() {
         return attempts;
     }
 
-    UnsentCalls unsent() { return unsent; }
+    UnsentCalls unsent() {
+        return unsent;
+    }
 
-OpenCalls open() {
+    OpenCalls open() {
         return open;
     }
 

@@ -277,9 +277,11 @@ final class Executions {
     }
 
     /// What each caller has reported of its [UnsentCalls].
-Stream<Map<Long, Long>> unsent() { return sessions.stream().map(CalleeSession::unsent); }
+    Stream<Map<Long, Long>> unsent() {
+        return sessions.stream().map(CalleeSession::unsent);
+    }
 
-/// Counts a running call that was handed to another node.
+    /// Counts a running call that was handed to another node.
     void moved() {
         moved.incrementAndGet();
     }

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.transport.Features;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.caller.CallerState;
@@ -8,6 +7,7 @@ import dev.hypha.core.internal.caller.RetryDecision;
 import dev.hypha.core.internal.caller.SpawnExtras;
 import dev.hypha.core.internal.code.Abilities;
 import dev.hypha.core.internal.code.UnitOffers;
+import dev.hypha.transport.Features;
 
 /// An attempt of a spawned call that has ended without a result, and what follows it: the same attempt on another
 /// node, the next attempt, or the end of the call. [RetryDecision] contains the rules.
@@ -81,7 +81,9 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
                 && (isCutOff() || failure instanceof Failure.NotStarted)
                 && call.call().placement().rules().node().isEmpty();
         RetryDecision.Attempt attempt = progressOf(call);
-        switch (isCutOff() ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff()) : RetryDecision.of(failure, attempt)) {
+        switch (isCutOff()
+                ? RetryDecision.ofCutOff(failure, where(), attempt, movesAfterCutOff())
+                : RetryDecision.of(failure, attempt)) {
             case ANOTHER_NODE -> {
                 SpawnExtras more = call.extras();
                 if (!(source instanceof CallerLink link && link.isRetired())) { // else the node is not to blame
@@ -147,7 +149,9 @@ record FailedAttempt(NodeParts node, SpawnedCall<?> call, Failure failure, Objec
 
     /// A callee that does not announce the end of its drain may have cancelled the call for an operator.
     private boolean movesAfterCutOff() {
-        return source instanceof CallerLink link && link.knows(Features.CUT_OFF) && call.call().placement().rules().node().isEmpty();
+        return source instanceof CallerLink link
+                && link.knows(Features.CUT_OFF)
+                && call.call().placement().rules().node().isEmpty();
     }
 
     private NodeId where() {

@@ -147,6 +147,9 @@ final class LibraryCallHost implements CallHost {
         node.departure().whenRetired(action);
     }
 
-@Override
-public Optional<String> currentFunction() { return Optional.ofNullable(Execution.currentOrNull()).map(call -> call.function().name()); }
+    @Override
+    public Optional<String> currentFunction() {
+        return Optional.ofNullable(Execution.currentOrNull())
+                .map(call -> call.function().name());
+    }
 }

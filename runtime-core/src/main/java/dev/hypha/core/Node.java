@@ -133,7 +133,7 @@ public final class Node implements DistributedRuntime, NodeServices.Owner {
         parts.executions().tellNews();
         parts.executions().processors().tick();
         parts.balancing().tick();
-parts.dispatcher().unsent().tick();
+        parts.dispatcher().unsent().tick();
         parts.peers().moves().turn();
         parts.peers().undecided().look();
         parts.futureWaits().look();
@@ -265,7 +265,13 @@ parts.dispatcher().unsent().tick();
     }
 
     private <R> JoinScope<R> scope(ScopeWindow window) {
-        return new Scope<>(this, this::spawn, parts.units()::codecOf, window, spec.options().cancelGrace(), parts.dispatcher().unsent().inputs());
+        return new Scope<>(
+                this,
+                this::spawn,
+                parts.units()::codecOf,
+                window,
+                spec.options().cancelGrace(),
+                parts.dispatcher().unsent().inputs());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import java.util.function.ObjLongConsumer;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.core.internal.caller.CallerState;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The calls of one [CallerLink]: writes them, and turns the callee's frames into their events. [IncomingCalls] is the

@@ -56,7 +56,7 @@ public record ProcessorLoad(int processors, Duration waitingWork, boolean stuck,
     }
 
     static ProcessorLoad of(NodeParts node, Predicate<Execution> counted) {
-Executions executions = node.executions();
+        Executions executions = node.executions();
         Processors processors = executions.processors();
         Map<String, Calls> functions = new HashMap<>();
         for (Execution each : executions.all()) {

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import java.util.function.ToLongFunction;
 import dev.hypha.core.internal.callee.CallRefusedException;
 import dev.hypha.core.internal.callee.CalleeState;
 import dev.hypha.core.internal.callee.CalleeState.Wait;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The processors of a node: connects its calls, its clock and its [Carriers] to a [ProcessorQueue]. Thread-safe.

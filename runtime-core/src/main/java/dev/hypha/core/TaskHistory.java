@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import java.util.stream.Stream;
 import dev.hypha.Failure;
 import dev.hypha.TaskId;
 import dev.hypha.core.internal.inspection.CoarseClock;
@@ -20,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node's bounded memory of ended tasks. Thread-safe.
@@ -266,9 +266,13 @@ final class TaskHistory {
     }
 
     /// The kept tasks that have spawned calls.
-Stream<TaskId> parents() { return all().stream().filter(kept -> kept.fanOut().isPresent()).map(kept -> kept.task().id()); }
+    Stream<TaskId> parents() {
+        return all().stream()
+                .filter(kept -> kept.fanOut().isPresent())
+                .map(kept -> kept.task().id());
+    }
 
-/// The children of the last attempt that has ended here.
+    /// The children of the last attempt that has ended here.
     Optional<FanOut> fanOutOf(TaskId id) {
         return all().stream()
                 .filter(kept -> kept.task().id().equals(id))

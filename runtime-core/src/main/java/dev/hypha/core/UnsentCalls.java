@@ -1,18 +1,19 @@
 package dev.hypha.core;
 
+import dev.hypha.Call;
+import dev.hypha.core.internal.caller.ScopeInputs;
+import dev.hypha.core.internal.frames.UnsentFrame;
+import dev.hypha.transport.Features;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import dev.hypha.core.internal.frames.UnsentFrame;
-import dev.hypha.Call;
-import java.time.Duration;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import dev.hypha.transport.Features;
-import dev.hypha.core.internal.caller.ScopeInputs;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /// Tells workers how many calls wait at this node for room there. Only a worker knows how long a function computes, and
 /// autoscalers read the metrics of workers. Used by the thread of the timers.
 final class UnsentCalls {
@@ -37,9 +38,14 @@ final class UnsentCalls {
     /// The estimated processor time of the calls that wait for this node, here and at their callers. For any thread.
     Duration waitingWork() {
         Map<Long, Long> atCallers = new HashMap<>(ownShare);
-        node.executions().unsent().forEach(report -> report.forEach((function, calls) -> atCallers.merge(function, calls, Long::sum)));
+        node.executions()
+                .unsent()
+                .forEach(report -> report.forEach((function, calls) -> atCallers.merge(function, calls, Long::sum)));
         // Each number is taken once, although two versions of a unit may have the function.
-        return node.executions().processors().waitingWork(call -> Objects.requireNonNullElse(atCallers.remove(call.function().id()), 0L));
+        return node.executions()
+                .processors()
+                .waitingWork(call -> Objects.requireNonNullElse(
+                        atCallers.remove(call.function().id()), 0L));
     }
 
     void tick() {
@@ -48,7 +54,9 @@ final class UnsentCalls {
         }
         ticks = 0;
         Shares shares = new Shares();
-        node.peers().links().filter(link -> link.isUsable() && link.knows(Features.UNSENT))
+        node.peers()
+                .links()
+                .filter(link -> link.isUsable() && link.knows(Features.UNSENT))
                 .forEach(link -> link.outgoing().countUnwritten((call, count) -> shares.add(link, call, count)));
         inputs.count(shares::spread);
         countRejected(shares);

@@ -1,6 +1,5 @@
 package dev.hypha.core;
 
-import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
@@ -29,6 +28,7 @@ import dev.hypha.core.internal.frames.RoomFrame;
 import dev.hypha.core.internal.frames.SpawnFrame;
 import dev.hypha.core.internal.frames.SpawnOptions;
 import dev.hypha.core.internal.frames.UnitFrame;
+import dev.hypha.core.internal.frames.UnsentFrame;
 import dev.hypha.security.Identity;
 import dev.hypha.spi.FunctionDescriptor;
 import dev.hypha.spi.TraceContext;
@@ -125,7 +125,7 @@ enum GoldenCallFrame {
     UNIT_COMPLETE(new UnitFrame.Complete()),
     CHECKPOINT(checkpointFrame(), checkpoint()),
     AVOIDED(avoided(), avoided()),
-UNSENT(new UnsentFrame(Map.of(7L, 300L)), new UnsentFrame(Map.of(7L, 300L))),
+    UNSENT(new UnsentFrame(Map.of(7L, 300L)), new UnsentFrame(Map.of(7L, 300L))),
     GOAWAY_CUTS_OFF(new ControlFrame(FrameType.GOAWAY, ControlFlags.GOAWAY_CUTS_OFF, 0), null),
     QUEUED(new ControlFrame(FrameType.QUEUED, 0, 9), null),
     QUEUED_FOR_PROCESSOR(new ControlFrame(FrameType.QUEUED, ControlFlags.QUEUED_FOR_PROCESSOR, 9), null),
@@ -226,7 +226,7 @@ UNSENT(new UnsentFrame(Map.of(7L, 300L)), new UnsentFrame(Map.of(7L, 300L))),
             case FACTS -> FactsFrame.read(in);
             case FUNCTIONS -> FunctionsFrame.read(in);
             case UNSENT -> UnsentFrame.read(in);
-case AVOIDED -> AvoidedFrame.read(in);
+            case AVOIDED -> AvoidedFrame.read(in);
             case UNIT_OFFERED, UNIT_WITHDRAWN, UNIT_COMPLETE -> UnitFrame.read(flags, in);
             case ROOM -> RoomFrame.read(in);
             case PROCEED_RANGE -> RangeFrame.count(flags, in);

@@ -82,7 +82,8 @@ public final class Features {
             | PROCESSORS
             | FIELDS
             | TIME_LIMITS
-            | VOTES | UNSENT
+            | VOTES
+            | UNSENT
             | NESTED_AND_BACKLOG
             | FIXED_FORMS
             | EDGE_EXCHANGE

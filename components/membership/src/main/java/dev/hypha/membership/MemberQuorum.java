@@ -1,15 +1,16 @@
 package dev.hypha.membership;
 
-import java.util.stream.Collectors;
 import dev.hypha.ClusterNode;
-import java.util.Optional;
 import dev.hypha.ClusterView;
 import dev.hypha.NodeId;
 import dev.hypha.spi.StableHash;
-import java.util.TreeSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /// Requires more than half of some named workers.
 ///
 /// Two sides that count differently could both find a quorum. So each node publishes its list as a label. While a
@@ -28,7 +29,8 @@ final class MemberQuorum implements QuorumPolicy {
             throw new IllegalArgumentException("a quorum needs at least 1 member, but none was named");
         }
         this.members = new TreeSet<>(members);
-        this.mark = Long.toHexString(StableHash.of(this.members.stream().map(NodeId::name).collect(Collectors.joining(","))));
+        this.mark = Long.toHexString(
+                StableHash.of(this.members.stream().map(NodeId::name).collect(Collectors.joining(","))));
         this.former = former;
     }
 
@@ -41,7 +43,8 @@ final class MemberQuorum implements QuorumPolicy {
     public Optional<String> fenced(ClusterView view) {
         int present = 0;
         for (ClusterNode node : view.nodes()) {
-            if (node.state() == ClusterNode.State.LEFT || mark.equals(node.facts().labels().get(LABEL))) {
+            if (node.state() == ClusterNode.State.LEFT
+                    || mark.equals(node.facts().labels().get(LABEL))) {
                 countingOtherwise.remove(node.id());
             } else if (Quorum.counts(node)) {
                 countingOtherwise.add(node.id());
@@ -54,6 +57,7 @@ final class MemberQuorum implements QuorumPolicy {
         return Quorum.verdict(present, members.size())
                 .map(why -> why + "; only the quorum-members " + members + " count")
                 .or(() -> formerly.filter(_ -> !countingOtherwise.isEmpty())
-                        .map(why -> why + "; all workers count until " + countingOtherwise + " have the same quorum-members"));
+                        .map(why -> why + "; all workers count until " + countingOtherwise
+                                + " have the same quorum-members"));
     }
 }

@@ -1,10 +1,10 @@
 package dev.hypha.membership;
 
-import java.util.Map;
-import dev.hypha.NodeId;
-import java.util.Set;
 import dev.hypha.ClusterView;
+import dev.hypha.NodeId;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decides whether a node's side of a divided cluster may do work that must not be done on two sides at the
 /// same time.

@@ -1,13 +1,8 @@
 package dev.hypha.membership;
 
-import java.util.Optional;
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.stream.IntStream;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Map;
-import java.util.function.Predicate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.ClusterEvent;
 import dev.hypha.ClusterNode;
@@ -16,6 +11,11 @@ import dev.hypha.NodeFacts;
 import dev.hypha.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests which sides of a divided cluster continue.
@@ -93,37 +93,54 @@ class QuorumPolicyTest {
         assertEquals(false, fenced(QuorumPolicy.off(), THERE, GONE, GONE));
     }
 
-private static QuorumPolicy ofFirstThree() {
-return QuorumPolicy.ofMembers(Set.of(new NodeId("n0"), new NodeId("n1"), new NodeId("n2")), QuorumPolicy.learned());
-}
+    private static QuorumPolicy ofFirstThree() {
+        return QuorumPolicy.ofMembers(
+                Set.of(new NodeId("n0"), new NodeId("n1"), new NodeId("n2")), QuorumPolicy.learned());
+    }
 
-/// A view of seven workers, with a bit for each.
-private static ClusterView view(int present, int withList) {
-NodeFacts listing = new NodeFacts(ofFirstThree().labels(), List.of(), Map.of(), 0, 0, "", true);
-List<ClusterNode> nodes = IntStream.range(0, 7).mapToObj(i -> new ClusterNode(new NodeId("n" + i), i, List.of(), (withList >> i) % 2 == 1 ? listing : NodeFacts.NONE, (present >> i) % 2 == 1 ? THERE : GONE)).toList();
-ClusterNode self = nodes.get(Integer.numberOfTrailingZeros(present));
-return ClusterView.of(self).after(nodes.stream().filter(each -> !each.equals(self)).<ClusterEvent>map(each -> new ClusterEvent.Joined(1, each)).toList());
-}
+    /// A view of seven workers, with a bit for each.
+    private static ClusterView view(int present, int withList) {
+        NodeFacts listing = new NodeFacts(ofFirstThree().labels(), List.of(), Map.of(), 0, 0, "", true);
+        List<ClusterNode> nodes = IntStream.range(0, 7)
+                .mapToObj(i -> new ClusterNode(
+                        new NodeId("n" + i),
+                        i,
+                        List.of(),
+                        (withList >> i) % 2 == 1 ? listing : NodeFacts.NONE,
+                        (present >> i) % 2 == 1 ? THERE : GONE))
+                .toList();
+        ClusterNode self = nodes.get(Integer.numberOfTrailingZeros(present));
+        return ClusterView.of(self)
+                .after(nodes.stream()
+                        .filter(each -> !each.equals(self))
+                        .<ClusterEvent>map(each -> new ClusterEvent.Joined(1, each))
+                        .toList());
+    }
 
-@Test
-void onlyMembersCountOnceAllWorkersHaveTheList() {
-QuorumPolicy policy = ofFirstThree();
-assertEquals(Optional.empty(), policy.fenced(view(0b1111111, 0b0111111)));
-assertTrue(policy.fenced(view(0b0000111, 0b0111111)).orElseThrow().contains("until [n6] have"));
-assertEquals(Optional.empty(), policy.fenced(view(0b1111111, 0b1111111)));
-assertEquals(Optional.empty(), policy.fenced(view(0b0000011, 0b1111111)));
-assertTrue(policy.fenced(view(0b1111100, 0b1111111)).orElseThrow().startsWith("1 of 3"));
-}
+    @Test
+    void onlyMembersCountOnceAllWorkersHaveTheList() {
+        QuorumPolicy policy = ofFirstThree();
+        assertEquals(Optional.empty(), policy.fenced(view(0b1111111, 0b0111111)));
+        assertTrue(policy.fenced(view(0b0000111, 0b0111111)).orElseThrow().contains("until [n6] have"));
+        assertEquals(Optional.empty(), policy.fenced(view(0b1111111, 0b1111111)));
+        assertEquals(Optional.empty(), policy.fenced(view(0b0000011, 0b1111111)));
+        assertTrue(policy.fenced(view(0b1111100, 0b1111111)).orElseThrow().startsWith("1 of 3"));
+    }
 
-@Test
-void noPartitionHasTwoQuorumsWhileWorkersGetTheList() {
-for (int withList = 0; withList < 128; withList++) {
-for (int side = 1; side < 64; side++) {
-assertFalse(anyContinues(side, withList) && anyContinues(127 - side, withList), side + " " + withList);
-}}}
+    @Test
+    void noPartitionHasTwoQuorumsWhileWorkersGetTheList() {
+        for (int withList = 0; withList < 128; withList++) {
+            for (int side = 1; side < 64; side++) {
+                assertFalse(anyContinues(side, withList) && anyContinues(127 - side, withList), side + " " + withList);
+            }
+        }
+    }
 
-private static boolean anyContinues(int side, int withList) {
-Predicate<QuorumPolicy> continues = policy -> policy.fenced(view(127, withList)).isEmpty() && policy.fenced(view(side, withList)).isEmpty();
-return ((side & withList) != 0 && continues.test(ofFirstThree())) || ((side & ~withList) != 0 && continues.test(QuorumPolicy.learned()));
-}
+    private static boolean anyContinues(int side, int withList) {
+        Predicate<QuorumPolicy> continues =
+                policy -> policy.fenced(view(127, withList)).isEmpty()
+                        && policy.fenced(view(side, withList)).isEmpty();
+        return ((side & withList) != 0 && continues.test(ofFirstThree()))
+                || ((side & ~withList) != 0 && continues.test(QuorumPolicy.learned()));
+    }
 }

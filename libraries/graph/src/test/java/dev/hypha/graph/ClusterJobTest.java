@@ -1,8 +1,5 @@
 package dev.hypha.graph;
 
-import java.util.Set;
-import dev.hypha.testkit.internal.Await;
-import dev.hypha.core.internal.bridge.NodeBridge;
 import static dev.hypha.graph.JobStatuses.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.DistributedRuntime;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.graph.JobSpec.Checkpointing;
 import dev.hypha.graph.JobSpec.Execution;
 import dev.hypha.graph.JobSpec.Schema;
@@ -17,6 +15,7 @@ import dev.hypha.graph.algorithms.ConnectedComponents;
 import dev.hypha.local.LocalRuntime;
 import dev.hypha.testkit.cluster.ClusterTest;
 import dev.hypha.testkit.cluster.Faults;
+import dev.hypha.testkit.internal.Await;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,23 +104,38 @@ class ClusterJobTest {
     }
 
     private static List<Map<String, Long>> metric(LocalRuntime runtime, String name) {
-return NodeBridge.of(runtime).group().stream().map(node -> node.metrics().read("hypha.graph." + name)).toList();
-}
+        return NodeBridge.of(runtime).group().stream()
+                .map(node -> node.metrics().read("hypha.graph." + name))
+                .filter(it -> !it.isEmpty())
+                .toList();
+    }
 
-@Test
-void workersHaveABacklogUntilTheyHaveComputed() throws InterruptedException, IOException {
-Path slow = Files.createFile(folder.resolve("slow"));
-try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
-SubmittedJob job = GraphCluster.submit(runtime, job("ranks", "slow-pagerank", Map.of("iterations", "9999", "stop-at", "2", "while", slow.toString())).build());
-Await.until(() -> metric(runtime, "backlog").stream().allMatch(it -> it.getOrDefault("ranks", 0L) > 0));
-job.pause();
-Files.delete(slow);
-await(job, ClusterJobTest::isHalted);
-assertEquals(Set.of(Map.of("ranks", 0L)), Set.copyOf(metric(runtime, "backlog")));
-job.cancel();
-}}
+    @Test
+    void workersHaveABacklogUntilTheyHaveComputed() throws InterruptedException, IOException {
+        Path slow = Files.createFile(folder.resolve("slow"));
+        try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
+            SubmittedJob job = GraphCluster.submit(
+                    runtime,
+                    job(
+                                    "ranks",
+                                    "slow-pagerank",
+                                    Map.of("iterations", "9999", "stop-at", "2", "while", slow.toString()))
+                            .build());
+            Await.value(
+                    () -> metric(runtime, "backlog"),
+                    all -> all.stream()
+                                    .filter(it -> it.getOrDefault("ranks", 0L) > 0)
+                                    .count()
+                            == 3);
+            job.pause();
+            Files.delete(slow);
+            await(job, ClusterJobTest::isHalted);
+            assertEquals(Set.of(Map.of("ranks", 0L)), Set.copyOf(metric(runtime, "backlog")));
+            job.cancel();
+        }
+    }
 
-private static boolean isHalted(JobStatus status) {
+    private static boolean isHalted(JobStatus status) {
         return status.news().progress().phase() == JobProgress.Phase.PAUSED;
     }
 
@@ -228,9 +243,14 @@ private static boolean isHalted(JobStatus status) {
             GraphException failure = assertThrows(GraphException.class, job::join);
             assertTrue(failure.getMessage().contains("HYP-GRAPH-001"), failure::getMessage);
             assertTrue(failure.getMessage().contains("missing.e"), failure::getMessage);
-Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 1L)));
-GraphCluster.submit(runtime, job("lost", "wcc", Map.of()).execution(Execution.of(2)).build()).join();
-Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 0L)));
+            Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 1L)));
+            GraphCluster.submit(
+                            runtime,
+                            job("lost", "wcc", Map.of())
+                                    .execution(Execution.of(2))
+                                    .build())
+                    .join();
+            Await.until(() -> metric(runtime, "failed").contains(Map.of("lost", 0L)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.hypha.stream;
 
-import dev.hypha.testkit.internal.Await;
 import static dev.hypha.stream.Bags.assertSameBag;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,12 +12,14 @@ import dev.hypha.testkit.cluster.ClusterSetup;
 import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.coordination.Eventually;
+import dev.hypha.testkit.internal.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,10 +73,17 @@ class StreamClusterTest {
     }
 
     private List<Long> ofAllNodes(String metric) {
-return cluster.workers().stream().flatMap(node -> NodeServices.of(cluster.runtime(node)).metrics().read("hypha.stream." + metric).values().stream()).toList();
-}
+        return cluster.workers().stream()
+                .flatMap(node ->
+                        NodeServices.of(cluster.runtime(node))
+                                .metrics()
+                                .read("hypha.stream." + metric)
+                                .values()
+                                .stream())
+                .toList();
+    }
 
-private void finish() throws InterruptedException {
+    private void finish() throws InterruptedException {
         source.endAll();
         assertEquals(StreamStatus.State.DONE, job.join().state());
         assertSameBag(
@@ -172,6 +180,27 @@ private void finish() throws InterruptedException {
     void theCauseOfAFailureReachesTheClient() {
         source.send(1, Broken.of("line 3", "it is no JSON", new byte[0]));
         assertHas(assertThrows(StreamException.class, job::join), "HYP-STREAM-005 the input 'in' cannot read line 3");
-Await.until(() -> ofAllNodes("failed").contains(1L));
+        Await.until(() -> ofAllNodes("failed").contains(1L));
+    }
+
+    @Test
+    void onlyTheWorkerThatHoldsUpARoundHasABacklog() throws Exception {
+        job.cancel();
+        job.awaitRest();
+        StreamCluster.submit(cluster.client(), spec("n, holds-worker: true").workers(3));
+        feed(3);
+        synchronized (TestParts.class) {
+            source.send(0, View.of("", 1, 1));
+            Await.until(() -> Thread.getAllStackTraces().values().stream()
+                    .flatMap(Stream::of)
+                    .anyMatch(it -> it.getClassName().equals(TestParts.class.getName())
+                            && it.getMethodName().equals("passes")));
+            Await.value(
+                    () -> ofAllNodes("backlog").stream()
+                            .map(Long::signum)
+                            .sorted()
+                            .toList(),
+                    List.of(0, 0, 1)::equals);
+        }
     }
 }

@@ -26,6 +26,15 @@ public final class TestParts implements StreamExtension {
         return Map.of("count", options -> {
             String state = options.text("state", "n");
             options.value("held-by").ifPresent(probe -> SlowCheckTest.hold(probe.toString()));
+            if (options.flag("holds-worker", false)) {
+                return (in, out) -> in.events("in", View.class)
+                        .timedBy(AT, Duration.ZERO)
+                        .filter(TestParts::passes)
+                        .keyBy(USER)
+                        .window(Windows.tumbling(Duration.ofSeconds(2)))
+                        .count(state)
+                        .to(out.sink("out"));
+            }
             return (in, out) -> in.events("in", View.class)
                     .neverLeftOut()
                     .timedBy(AT, Duration.ZERO)
@@ -45,6 +54,11 @@ public final class TestParts implements StreamExtension {
     @Override
     public Map<String, Function<Options, Sink<?>>> sinks() {
         return Map.of("list", options -> SINKS.computeIfAbsent(options.text("id"), _ -> new MemorySink()));
+    }
+
+    /// Waits while a test has the monitor of this class.
+    private static synchronized boolean passes(View view) {
+        return view.user() >= 0;
     }
 
     static String job(Path folder) {

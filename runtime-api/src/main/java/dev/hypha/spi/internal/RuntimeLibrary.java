@@ -39,7 +39,8 @@ public final class RuntimeLibrary implements Library {
                 "totals",
                 "processors",
                 "limits",
-                "processor-uses", "parents",
+                "processor-uses",
+                "parents",
                 "timeline",
                 "ended",
                 "past")) {

@@ -20,7 +20,7 @@ public final class AlertGroup implements CommandGroup {
                         .add("unsilence", _ -> new SilenceCommands.End(surroundings))
                         .add("check", _ -> new SettingsCheck(surroundings))
                         .add("test", _ -> new ReceiverCheck(surroundings))
-.add("replay", _ -> new ReplayCommand(surroundings))
+                        .add("replay", _ -> new ReplayCommand(surroundings))
                         .belowRunnable(new CommandLine(new AlertListing(surroundings))));
     }
 

@@ -1,14 +1,15 @@
 package dev.hypha.cli.internal.alert;
 
-import dev.hypha.cli.internal.support.Subcommand;
-import java.nio.file.Path;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
-import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.alerts.console.AlertSettings;
-import picocli.CommandLine.Option;
+import dev.hypha.cli.internal.support.Subcommand;
+import dev.hypha.cli.internal.support.Surroundings;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 /// `hypha alerts test`.
 @Command(name = "test", description = "Sends a test alert to each receiver of a file. It needs no console.")
 final class ReceiverCheck extends Subcommand {

@@ -34,7 +34,10 @@ public final class NodeGroup implements CommandGroup {
         node.getCommandSpec()
                 .usageMessage()
                 .description(
-                        "Runs a worker for the functions on its class path, or lists and changes the nodes of a cluster.").abbreviateSynopsis(true).sectionMap().put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, NodeHelp::options);
+                        "Runs a worker for the functions on its class path, or lists and changes the nodes of a cluster.")
+                .abbreviateSynopsis(true)
+                .sectionMap()
+                .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, NodeHelp::options);
         return new CommandTree(words)
                 .add("ls", _ -> new NodeListCommand(surroundings))
                 .alias("list", "ls")

@@ -1,12 +1,12 @@
 package dev.hypha.cli.internal.sql;
 
-import dev.hypha.spi.MemorySizes;
 import dev.hypha.cli.internal.support.ClusterCommand;
 import dev.hypha.cli.internal.support.DefaultLog;
 import dev.hypha.cli.internal.support.Surroundings;
 import dev.hypha.cluster.ClientOptions;
 import dev.hypha.cluster.ClusterRuntime;
 import dev.hypha.spi.Catalogue;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.TextFiles;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.Sql;

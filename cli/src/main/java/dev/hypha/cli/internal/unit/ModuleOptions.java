@@ -1,7 +1,7 @@
 package dev.hypha.cli.internal.unit;
 
-import dev.hypha.spi.MemorySizes;
 import dev.hypha.cluster.ClientOptions;
+import dev.hypha.spi.MemorySizes;
 import dev.hypha.wasm.WasmOptions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.hypha.cli.internal.alert;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -148,25 +148,30 @@ class AlertCommandsTest {
         assertTrue(Files.isDirectory(folder.resolve("hypha-state")));
     }
 
-@Test
-void aTestAlertAndItsEndReachEachReceiverThatWorks() throws Exception {
-List<String> bodies = new CopyOnWriteArrayList<>();
-HttpServer chat = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/good", exchange -> {
-try (exchange) {
-bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-exchange.sendResponseHeaders(204, -1);
-}});
-chat.start();
-try {
-String url = "http://127.0.0.1:" + chat.getAddress().getPort();
-Files.writeString(folder.resolve("two.yaml"), "receivers: [{chat: '%1$s/bad'}, {chat: '%1$s/good'}]".formatted(url));
-assertHas(refusal(1, "alerts test @two.yaml --cluster shop"), "HYP-ALERT-003", "status 404");
-assertHas(bodies.toString(), "Alert in shop: This is a test", "Ended in shop");
+    @Test
+    void aTestAlertAndItsEndReachEachReceiverThatWorks() throws Exception {
+        List<String> bodies = new CopyOnWriteArrayList<>();
+        HttpServer chat =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/good", exchange -> {
+                    try (exchange) {
+                        bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                        exchange.sendResponseHeaders(204, -1);
+                    }
+                });
+        chat.start();
+        try {
+            String url = "http://127.0.0.1:" + chat.getAddress().getPort();
+            Files.writeString(
+                    folder.resolve("two.yaml"), "receivers: [{chat: '%1$s/bad'}, {chat: '%1$s/good'}]".formatted(url));
+            assertHas(refusal(1, "alerts test @two.yaml --cluster shop"), "HYP-ALERT-003", "status 404");
+            assertHas(bodies.toString(), "Alert in shop: This is a test", "Ended in shop");
 
-Files.writeString(folder.resolve("one.yaml"), "receivers: [{chat: '" + url + "/good'}]");
-assertHas(new Terminal(folder).succeed("alerts test @one.yaml"), "has confirmed");
-Files.writeString(folder.resolve("none.yaml"), "");
-assertHas(refusal(1, "alerts test @none.yaml"), "has no receivers");
-} finally { chat.stop(0); }
-}
+            Files.writeString(folder.resolve("one.yaml"), "receivers: [{chat: '" + url + "/good'}]");
+            assertHas(new Terminal(folder).succeed("alerts test @one.yaml"), "has confirmed");
+            Files.writeString(folder.resolve("none.yaml"), "");
+            assertHas(refusal(1, "alerts test @none.yaml"), "has no receivers");
+        } finally {
+            chat.stop(0);
+        }
+    }
 }

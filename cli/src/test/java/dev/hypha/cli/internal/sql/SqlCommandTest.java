@@ -48,6 +48,8 @@ class SqlCommandTest {
                 "from sales_2026; -- no ; here\r\nselect ';' as s;\r\nselect amout from sales_2026; select 4",
                 StandardCharsets.UTF_16);
         Said said = sql(
+                "--memory=1.5GB",
+                "--disk=1.5GB",
                 "--file",
                 "sales-2026.csv",
                 "--columns",

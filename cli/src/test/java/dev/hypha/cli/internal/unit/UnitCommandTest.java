@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
@@ -118,8 +119,11 @@ class UnitCommandTest {
         expect(0, "4", "wasm run words.wasm count --input-file text.txt");
         expect(1, "HYP-WASM-004", "wasm run words.wasm count --input-file text.txt --fuel 5");
         expect(1, "count", "wasm run words.wasm cuont");
-        expect(0, "4", "wasm run words.wasm count --input-file text.txt --memory 1.5GB --output-limit 1.5GB");
-expect(2, "not a size", "wasm run words.wasm count --memory much");
+        expect(0, "4", "wasm run words.wasm count --input-file text.txt --memory 0.5GB --output-limit 1.5MB");
+        for (String flag : List.of("--memory", "--output-limit")) { // understood, but above a module's 1 GB
+            expect(1, "1610612736", "wasm run words.wasm count --input-file text.txt " + flag + " 1.5GB");
+        }
+        expect(2, "not a size", "wasm run words.wasm count --memory much");
 
         expect(
                 0,

@@ -1,7 +1,5 @@
 package dev.hypha.console.internal.cluster;
 
-import java.util.Map;
-import java.util.Set;
 import dev.hypha.NodeId;
 import dev.hypha.TaskId;
 import dev.hypha.console.spi.ApiRequest;
@@ -14,7 +12,9 @@ import dev.hypha.spi.OutcomeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tells when the calls of a batch ran on each worker.
 final class TimelineRoute {
@@ -46,23 +46,33 @@ final class TimelineRoute {
                     node,
                     ProcessorUsage.of(timeline.load()),
                     timeline.queued(),
-                    timeline.runs().stream().map(run -> TimelineRun.of(run, parents.contains(run.id()))).toList(),
+                    timeline.runs().stream()
+                            .map(run -> TimelineRun.of(run, parents.contains(run.id())))
+                            .toList(),
                     timeline.completeFor());
         }
     }
 
     /// @param parent whether it waits for its own calls, or has made some and ended
-record TimelineRun(
+    record TimelineRun(
             TaskId id,
             String function,
             Optional<String> name,
             Duration startedAgoSeconds,
             Duration ranSeconds,
             Optional<OutcomeKind> outcome,
-            Optional<ProcessorUse> processorUse, boolean parent) {
+            Optional<ProcessorUse> processorUse,
+            boolean parent) {
         static TimelineRun of(NodeTimeline.Run run, boolean parent) {
             return new TimelineRun(
-                    run.id(), run.function(), run.name(), run.startedAgo(), run.ran(), run.outcome(), run.use(), parent);
+                    run.id(),
+                    run.function(),
+                    run.name(),
+                    run.startedAgo(),
+                    run.ran(),
+                    run.outcome(),
+                    run.use(),
+                    parent);
         }
     }
 
@@ -85,9 +95,14 @@ record TimelineRun(
                 Math.ceilDiv(request.get(LIMIT).intValue(), Math.max(1, inquiry.size())));
         Instant at = Instant.now();
         Map<NodeId, NodeTimeline> timelines = inquiry.ask(operator -> operator.timeline(query));
-List<TaskId> ids = timelines.values().stream().flatMap(each -> each.runs().stream()).map(NodeTimeline.Run::id).toList();
-Map<NodeId, List<TaskId>> parents = inquiry.ask(operator -> operator.parents(ids));
-List<TimelineLane> lanes = timelines.entrySet().stream().map(each -> TimelineLane.of(each.getKey(), each.getValue(), Set.copyOf(parents.getOrDefault(each.getKey(), List.of()))))
+        List<TaskId> ids = timelines.values().stream()
+                .flatMap(each -> each.runs().stream())
+                .map(NodeTimeline.Run::id)
+                .toList();
+        Map<NodeId, List<TaskId>> parents = inquiry.ask(operator -> operator.parents(ids));
+        List<TimelineLane> lanes = timelines.entrySet().stream()
+                .map(each -> TimelineLane.of(
+                        each.getKey(), each.getValue(), Set.copyOf(parents.getOrDefault(each.getKey(), List.of()))))
                 .toList();
         return new Timeline(at, lanes, inquiry.unanswered());
     }

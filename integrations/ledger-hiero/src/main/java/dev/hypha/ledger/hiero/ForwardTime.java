@@ -1,7 +1,7 @@
 package dev.hypha.ledger.hiero;
 
-import java.time.Instant;
 import com.swirlds.base.time.Time;
+import java.time.Instant;
 
 /// A wall clock that never steps back or stops. Hiero limits its rates by wall times, so after a step back a member
 /// would make no event until its clock is where it was. Thread safe.

@@ -1,7 +1,5 @@
 package dev.hypha.ledger.hiero;
 
-import java.time.Duration;
-import dev.hypha.testkit.internal.Await;
 import static dev.hypha.ledger.Steps.assertRefused;
 import static dev.hypha.ledger.Steps.carry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,11 +12,13 @@ import dev.hypha.ledger.Ledger;
 import dev.hypha.ledger.Motion;
 import dev.hypha.ledger.Receipt;
 import dev.hypha.ledger.Steps;
+import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +60,7 @@ class HieroEngineTest {
             assertListensOnlyWhereItWasTold(members);
             receipt = members.of("b").receipt("releases", "v7");
 
-assertCommitsWhileANeededClockIsSetBack(members);
+            assertCommitsWhileANeededClockIsSetBack(members);
         }
         assertEquals("\"good\"", receipt.value());
         assertEquals(0, receipt.verify(founding).number());
@@ -70,14 +70,18 @@ assertCommitsWhileANeededClockIsSetBack(members);
     }
 
     private static void assertCommitsWhileANeededClockIsSetBack(HieroMembers members) throws InterruptedException {
-members.kill("d");
-members.order("b", "ahead", "-3600");
-Registers<Long> numbers = members.of("a").registers("numbers", Long.class);
-numbers.putFor("brief", 1L, Duration.ofSeconds(1), Condition.always()); // outlasts the member's next look at its orders
-Await.until(() -> numbers.get("brief").isEmpty());
-}
+        members.kill("d");
+        members.order("b", "ahead", "-3600");
+        Registers<Long> numbers = members.of("a").registers("numbers", Long.class);
+        numbers.putFor(
+                "brief",
+                1L,
+                Duration.ofSeconds(1),
+                Condition.always()); // outlasts the member's next look at its orders
+        Await.until(() -> numbers.get("brief").isEmpty());
+    }
 
-/// Reads the member's own sockets from Linux; elsewhere it checks nothing.
+    /// Reads the member's own sockets from Linux; elsewhere it checks nothing.
     private static void assertListensOnlyWhereItWasTold(HieroMembers members) throws IOException {
         Path process = Path.of("/proc/" + members.pid("a"));
         if (!Files.exists(process)) {

@@ -22,9 +22,11 @@ public final class NodeReadiness implements RuntimeListener {
 
     /// Knows no node until it listens to one.
     public NodeReadiness(ClusterConfig config) {
-ClusterConfig.Fencing fencing = config.fencing();
+        ClusterConfig.Fencing fencing = config.fencing();
         boolean byMajority = fencing.policy() == FencingPolicy.AUTO || fencing.policy() == FencingPolicy.QUORUM;
-        quorum = byMajority && fencing.clusterSize() > 0 && config.quorumMembers().isEmpty()
+        quorum = byMajority
+                        && fencing.clusterSize() > 0
+                        && config.quorumMembers().isEmpty()
                 ? QuorumPolicy.ofSize(fencing.clusterSize())
                 : QuorumPolicy.off();
     }

@@ -1,10 +1,10 @@
 package dev.hypha.alerts.console;
 
-import dev.hypha.alerts.internal.send.Receiver;
 import dev.hypha.alerts.Alert;
 import dev.hypha.alerts.Silence;
 import dev.hypha.alerts.internal.send.Deliveries;
 import dev.hypha.alerts.internal.send.Messages;
+import dev.hypha.alerts.internal.send.Receiver;
 import dev.hypha.alerts.internal.send.Sender;
 import dev.hypha.alerts.internal.watch.Incident;
 import dev.hypha.alerts.internal.watch.Observation;
@@ -39,7 +39,7 @@ final class AlertService implements Watch.Outside, AutoCloseable {
     private final Deliveries deliveries = new Deliveries();
     private final OtherConsoles others;
     private final List<Receiver> receivers;
-private final List<Sender> senders;
+    private final List<Sender> senders;
     private final List<BackgroundLoop> loops = new CopyOnWriteArrayList<>();
 
     /// Guards the watch, the store, and what was last stored.
@@ -63,7 +63,7 @@ private final List<Sender> senders;
     AlertService(ClusterRuntime runtime, AlertSettings settings, ConsolePart.Events events) {
         this.period = settings.rules().period();
         this.events = events;
-this.receivers = settings.receivers();
+        this.receivers = settings.receivers();
         this.cluster = new ClusterReader(runtime);
         this.others = new OtherConsoles(runtime, settings.receivers(), silences, deliveries);
         this.watch = new Watch(settings.rules(), this);
@@ -130,8 +130,11 @@ this.receivers = settings.receivers();
         watch.silence(silences.all(), Instant.now());
         List<Incident> now = watch.incidents();
         deliveries.retain(now.stream().map(Incident::id).collect(Collectors.toSet()));
-        now.stream().filter(it -> !it.hasEnded()).map(Incident::alert).forEach(alert -> receivers.forEach(it -> deliveries.owe(it, alert)));
-AlertStore.State state = new AlertStore.State(now, silences.all(), deliveries.all());
+        now.stream()
+                .filter(it -> !it.hasEnded())
+                .map(Incident::alert)
+                .forEach(alert -> receivers.forEach(it -> deliveries.owe(it, alert)));
+        AlertStore.State state = new AlertStore.State(now, silences.all(), deliveries.all());
         List<?> summary = List.of(
                 now.stream()
                         .map(it -> List.of(it.id(), it.hasEnded(), it.current()))

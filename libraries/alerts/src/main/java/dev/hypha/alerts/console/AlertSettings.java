@@ -1,9 +1,8 @@
 package dev.hypha.alerts.console;
 
-import java.util.LinkedHashMap;
-import dev.hypha.alerts.internal.send.ReceiverClient;
 import dev.hypha.alerts.internal.send.Messages;
 import dev.hypha.alerts.internal.send.Receiver;
+import dev.hypha.alerts.internal.send.ReceiverClient;
 import dev.hypha.alerts.internal.watch.Rules;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
@@ -15,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,7 +106,10 @@ public final class AlertSettings {
     public Map<String, Optional<String>> sendTest(String cluster) throws InterruptedException {
         Map<String, Optional<String>> problems = new LinkedHashMap<>();
         for (Receiver each : receivers) {
-            problems.merge(each.name(), ReceiverClient.test(each, new Messages(cluster, consoleUrl)), (one, other) -> one.or(() -> other));
+            problems.merge(
+                    each.name(),
+                    ReceiverClient.test(each, new Messages(cluster, consoleUrl)),
+                    (one, other) -> one.or(() -> other));
         }
         return problems;
     }

@@ -1,8 +1,7 @@
 package dev.hypha.alerts.console;
 
-import dev.hypha.alerts.internal.send.ReceiverAccess;
-import javax.net.ssl.SSLException;
 import dev.hypha.alerts.internal.send.Receiver;
+import dev.hypha.alerts.internal.send.ReceiverAccess;
 import dev.hypha.alerts.internal.watch.Metric;
 import dev.hypha.alerts.internal.watch.Rules;
 import dev.hypha.alerts.internal.watch.Threshold;
@@ -32,6 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 
 /// Reads the values of a file of [AlertSettings], and notes each mistake.
 final class SettingsReader {
@@ -148,7 +148,7 @@ final class SettingsReader {
         ReceiverAccess access = access(options);
         Finding.Severity least = severity(options, Finding.Severity.UNUSUAL);
         boolean insecure = options.flag("insecure", false);
-        
+
         if (keys.size() != 1) {
             options.problem("webhook", "or chat or alertmanager must be set, and only one of them");
             return Optional.empty();
@@ -170,7 +170,8 @@ final class SettingsReader {
                 file(options, "token-file"),
                 optional(options, "username").flatMap(name -> password.map(it -> new ReceiverAccess.Login(name, it))),
                 file(options, "trust-file"),
-                file(options, "certificate-file").flatMap(own -> key.map(it -> new ReceiverAccess.ClientCertificate(own, it))));
+                file(options, "certificate-file")
+                        .flatMap(own -> key.map(it -> new ReceiverAccess.ClientCertificate(own, it))));
         requireTogether(options, "username", "password-file");
         requireTogether(options, "certificate-file", "key-file");
         if (access.login().isPresent() && access.tokenFile().isPresent()) {
@@ -209,13 +210,18 @@ final class SettingsReader {
                     && String.valueOf(url.getScheme()).matches("(?i)https?")) {
                 return Optional.of(url);
             } else if (String.valueOf(url.getRawAuthority()).matches("[^@]*_[^@]*")) {
-options.problem(key, "has '_' in its host, which Java's HTTP client refuses; use an alias without it, or the IP address");
-return Optional.empty();
-}
+                options.problem(
+                        key,
+                        "has '_' in its host, which Java's HTTP client refuses; use an alias without it, or the IP address");
+                return Optional.empty();
+            }
         } catch (URISyntaxException e) {
             // reported below
         }
-        options.problem(key, "must be an address such as https://example.org/path, without blanks, user or password" + (text.contains("@") ? "; a receiver takes these as username and password-file" : ""));
+        options.problem(
+                key,
+                "must be an address such as https://example.org/path, without blanks, user or password"
+                        + (text.contains("@") ? "; a receiver takes these as username and password-file" : ""));
         return Optional.empty();
     }
 

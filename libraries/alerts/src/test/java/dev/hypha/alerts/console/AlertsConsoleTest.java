@@ -3,7 +3,6 @@ package dev.hypha.alerts.console;
 import static dev.hypha.testkit.internal.TextAssertions.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hypha.alerts.internal.AlertJson;
@@ -13,22 +12,16 @@ import dev.hypha.testkit.cluster.ClusterTransport;
 import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.internal.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,24 +201,30 @@ class AlertsConsoleTest {
         }
     }
 
-@Test
-void anEndedAlertReachesAReceiverThatWasDownButNoNewOne() throws Exception {
-webhook.status = 500;
-failing.add("disk");
-try (TestConsole first = stored()) {
-first.await("disk", "open");
-failing.clear();
-first.await("disk", "ended");
-}
-webhook.status = 200;
-failing.add("network");
-try (Webhook added = new Webhook(); TestConsole _ = new TestConsole(cluster.client(), failing,
-"receivers: [{webhook: '%s'}, {webhook: '%s'}]\nstore: {path: '%s'}".formatted(webhook.url(), added.url(), folder))) {
-Await.until(() -> webhook.confirmed().contains("disk ended") && added.confirmed().contains("network open"));
-failing.clear();
-Await.until(() -> added.confirmed().contains("network ended"));
-assertEquals(List.of("network open", "network ended"), added.confirmed());
-}}
+    @Test
+    void anEndedAlertReachesAReceiverThatWasDownButNoNewOne() throws Exception {
+        webhook.status = 500;
+        failing.add("disk");
+        try (TestConsole first = stored()) {
+            first.await("disk", "open");
+            failing.clear();
+            first.await("disk", "ended");
+        }
+        webhook.status = 200;
+        failing.add("network");
+        try (Webhook added = new Webhook();
+                TestConsole _ = new TestConsole(
+                        cluster.client(),
+                        failing,
+                        "receivers: [{webhook: '%s'}, {webhook: '%s'}]\nstore: {path: '%s'}"
+                                .formatted(webhook.url(), added.url(), folder))) {
+            Await.until(() -> webhook.confirmed().contains("disk ended")
+                    && added.confirmed().contains("network open"));
+            failing.clear();
+            Await.until(() -> added.confirmed().contains("network ended"));
+            assertEquals(List.of("network open", "network ended"), added.confirmed());
+        }
+    }
 
     @Test
     void aChatGetsOnlyTheTextAndItsRefusalsAreShownAndObeyed() throws Exception {

@@ -13,7 +13,8 @@ final class BlobFunctions {
 
     @DistributedFunction(name = BlobsLibrary.FUNCTIONS + "offer", idempotent = true)
     static Reply offer(Offer offer) {
-        return here().uploads().begin(offer, TaskContext.current(), here().shares().checksumOf(offer.key()));
+        return here().uploads()
+                .begin(offer, TaskContext.current(), here().shares().checksumOf(offer.key()));
     }
 
     @DistributedFunction(name = BlobsLibrary.FUNCTIONS + "write", idempotent = true)

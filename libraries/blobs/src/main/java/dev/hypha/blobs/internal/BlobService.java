@@ -1,6 +1,5 @@
 package dev.hypha.blobs.internal;
 
-import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
@@ -13,7 +12,7 @@ import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.Durations;
 import dev.hypha.spi.internal.ErrorGuard;
-import java.nio.file.Path;
+import dev.hypha.spi.internal.LocalDisk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -17,11 +17,14 @@ public final class BlobsLibrary implements Library {
     static final String FUNCTIONS = "dev.hypha.blobs.";
 
     static final DeclaredKey FOLDER = new DeclaredKey(
-            "blobs.folder", Kind.PATH, "", "Where the node stores shared values; by default a temporary folder on a disk.");
+            "blobs.folder",
+            Kind.PATH,
+            "",
+            "Where the node stores shared values; by default a temporary folder on a disk.");
     static final DeclaredKey DISK_BYTES = new DeclaredKey(
             "blobs.disk-bytes", Kind.SIZE, "10000000000", "How much all shared values may take on this node.");
-    static final DeclaredKey CLIENT_BYTES = new DeclaredKey(
-            "blobs.client-bytes", Kind.SIZE, "5000000000", "How much this worker keeps for one owner.");
+    static final DeclaredKey CLIENT_BYTES =
+            new DeclaredKey("blobs.client-bytes", Kind.SIZE, "5000000000", "How much this worker keeps for one owner.");
     static final DeclaredKey GRACE = new DeclaredKey(
             "blobs.grace", Kind.DURATION, "10m", "How long the values that this node shares outlive it.");
 

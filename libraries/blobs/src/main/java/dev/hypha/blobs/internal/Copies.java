@@ -203,7 +203,7 @@ final class Copies {
     boolean isWhole(Lease lease) {
         try {
             Digest found = Digest.onlyChecksum().addRest(files.path(lease.key.digest()));
-return found.bytes() == lease.key.bytes() && found.checksum() == lease.checksum;
+            return found.bytes() == lease.key.bytes() && found.checksum() == lease.checksum;
         } catch (IOException e) {
             return false;
         }

@@ -1,20 +1,21 @@
 package dev.hypha.blobs.internal;
 
-import java.util.Set;
-import java.util.LinkedHashMap;
-import java.util.SequencedSet;
-import java.util.concurrent.CountDownLatch;
+import dev.hypha.core.internal.bridge.Heap;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashSet;
-import java.util.Objects;
-import dev.hypha.core.internal.bridge.Heap;
-import java.util.Map;
+
 /// Bounds the encoded bytes of the values that running calls have had decoded. A call that waits for a value lends out
 /// its slot, so without this all calls of a batch would hold their values at once. Thread safe.
 ///
@@ -22,7 +23,9 @@ import java.util.Map;
 /// or have dropped its value long ago. So while nothing moves, the oldest values stop counting one by one.
 final class DecodingBudget {
     /// Objects take several times their encoded size, and a call may read several values.
-    static final DecodingBudget OF_JVM = new DecodingBudget(Runtime.getRuntime().maxMemory() / 16, Duration.ofSeconds(5),
+    static final DecodingBudget OF_JVM = new DecodingBudget(
+            Runtime.getRuntime().maxMemory() / 16,
+            Duration.ofSeconds(5),
             () -> Heap.oldBytes() < Runtime.getRuntime().maxMemory() / 3);
 
     private static final Duration LOOK = Duration.ofMillis(50);

@@ -39,8 +39,8 @@ final class IncomingUploads {
 
     /// A blob is sent even if the worker has it for another share, because knowing its hash is no right to read it.
     ///
-/// @param ownChecksum present if this node is sharing the blob just now
-Reply begin(Offer offer, TaskContext task, Optional<Long> ownChecksum) {
+    /// @param ownChecksum present if this node is sharing the blob just now
+    Reply begin(Offer offer, TaskContext task, Optional<Long> ownChecksum) {
         ValueKey key = ValueKey.parse(offer.key());
         Optional<String> keptFor = offer.keptFor().filter(_ -> isWorker(task));
         Optional<NodeId> partner = keptFor.map(_ -> task.caller());
@@ -56,7 +56,7 @@ Reply begin(Offer offer, TaskContext task, Optional<Long> ownChecksum) {
             }
             DraftValue draft = leases.begin(key, keptFor.orElseGet(() -> ownerOf(task)), true);
             ownChecksum.filter(_ -> task.caller().equals(self)).ifPresent(draft.content()::expectChecksum);
-String id = UUID.randomUUID().toString();
+            String id = UUID.randomUUID().toString();
             open.put(id, new Open(draft, offer.lifetime(), partner, new AtomicLong(leases.now())));
             return new Reply(Status.GO_ON, id);
         } catch (Refusal e) {

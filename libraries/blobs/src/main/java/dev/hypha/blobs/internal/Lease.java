@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Lease {
     final ValueKey key;
     final String owner;
-/// Of the bytes whose hash was found right.
-final long checksum;
-
+    /// Of the bytes whose hash was found right.
+    final long checksum;
 
     volatile long endsAt;
     volatile long usedAt;
@@ -39,7 +38,7 @@ final long checksum;
     private boolean dropped;
 
     Lease(ValueKey key, String owner, long checksum) {
-this.checksum = checksum;
+        this.checksum = checksum;
         this.key = key;
         this.owner = owner;
     }

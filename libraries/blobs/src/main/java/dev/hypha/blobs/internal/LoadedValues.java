@@ -1,8 +1,8 @@
 package dev.hypha.blobs.internal;
 
-import dev.hypha.TaskContext;
 import dev.hypha.Shared;
 import dev.hypha.SharedValueException;
+import dev.hypha.TaskContext;
 import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.ValueCodec;
@@ -122,7 +122,8 @@ public final class LoadedValues {
     }
 
     private Object join(ValueKey key, ValueCodec codec) throws InterruptedException, ExecutionException {
-        return loading.computeIfAbsent(Map.entry(key.text(), codec), _ -> start(key, codec)).get();
+        return loading.computeIfAbsent(Map.entry(key.text(), codec), _ -> start(key, codec))
+                .get();
     }
 
     private CompletableFuture<Object> start(ValueKey key, ValueCodec codec) {

@@ -1,11 +1,5 @@
 package dev.hypha.blobs.internal;
 
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-import dev.hypha.spi.internal.Durations;
-import dev.hypha.core.internal.bridge.CallHost;
-import dev.hypha.spi.internal.OnceLog;
-import java.util.Map;
 import dev.hypha.NodeId;
 import dev.hypha.Outcome;
 import dev.hypha.Progress;
@@ -14,15 +8,19 @@ import dev.hypha.blobs.internal.Reply.Status;
 import dev.hypha.blobs.internal.transfer.Digest;
 import dev.hypha.blobs.internal.transfer.Pieces;
 import dev.hypha.blobs.internal.transfer.Workers;
-import dev.hypha.spi.ValueCodec;
+import dev.hypha.core.internal.bridge.CallHost;
 import dev.hypha.spi.WireWriter;
+import dev.hypha.spi.internal.Durations;
+import dev.hypha.spi.internal.OnceLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -30,8 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the shares of this node, and renews them while they are open. Thread safe.
 public final class OwnedShares {
@@ -48,9 +46,9 @@ public final class OwnedShares {
     private final Set<Claim> open = ConcurrentHashMap.newKeySet();
 
     /// Of the values that are on their way to a first worker, by their keys.
-private final Map<String, Long> checksums = new ConcurrentHashMap<>();
-private final OnceLog warnings = new OnceLog(OwnedShares.class);
-/// Keeps a renewal from arriving after the time that `keepFor` has set.
+    private final Map<String, Long> checksums = new ConcurrentHashMap<>();
+    private final OnceLog warnings = new OnceLog(OwnedShares.class);
+    /// Keeps a renewal from arriving after the time that `keepFor` has set.
     private final Lock renewing = new ReentrantLock();
 
     OwnedShares(Workers workers, CallHost calls, Leases leases, Duration grace) {
@@ -101,7 +99,7 @@ private final OnceLog warnings = new OnceLog(OwnedShares.class);
         Upload upload = new Upload(workers, new Offer(key.text(), lifetime(), Optional.empty()), key.bytes(), pieces);
         open.add(share.claim()); // the first copy needs renewals while the second one is made
         checksums.put(key.text(), content.checksum());
-boolean isKept = false;
+        boolean isKept = false;
         try {
             Reply reply = upload.toFirstOf(awaitWorkers(key)).reply();
             if (reply.status() == Status.DAMAGED) {
@@ -112,9 +110,9 @@ boolean isKept = false;
             }
             isKept = true;
             warnIfLeftOpen(share);
-return share;
+            return share;
         } finally {
-checksums.remove(key.text());
+            checksums.remove(key.text());
             if (!isKept) {
                 share.close();
             }
@@ -122,25 +120,34 @@ checksums.remove(key.text());
     }
 
     Optional<Long> checksumOf(String key) {
-return Optional.ofNullable(checksums.get(key));
-}
+        return Optional.ofNullable(checksums.get(key));
+    }
 
-private void warnIfLeftOpen(OpenShare share) {
-@Nullable String function = calls.currentFunction().orElse(null);
-if (function == null) { return; }
-var _ = calls.whenCallEnds(() -> {
-if (open.contains(share.claim())) {
-warnings.warn(function, "HYP-SHARE-007 " + function + " has ended and left " + share + " open. It stays while node " + workers.self() + " runs, even without a caller, and ends " + Durations.text(grace) + " after that node leaves; call keepFor before you return its reference");
-}});
-}
+    private void warnIfLeftOpen(OpenShare share) {
+        @Nullable String function = calls.currentFunction().orElse(null);
+        if (function == null) {
+            return;
+        }
+        var _ = calls.whenCallEnds(() -> {
+            if (open.contains(share.claim())) {
+                warnings.warn(
+                        function,
+                        "HYP-SHARE-007 " + function + " has ended and left " + share + " open. It stays while node "
+                                + workers.self() + " runs, even without a caller, and ends " + Durations.text(grace)
+                                + " after that node leaves; call keepFor before you return its reference");
+            }
+        });
+    }
 
-/// This node comes first, which spares a transfer.
-private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
+    /// This node comes first, which spares a transfer.
+    private List<NodeId> awaitWorkers(ValueKey key) throws InterruptedException {
         long until = leases.now() + WORKER_WAIT.toMillis();
         while (workers.active().isEmpty() && leases.now() < until) {
             Thread.sleep(PAUSE);
         }
-        return workers.activeFor(key.id()).stream().sorted(Comparator.comparing(each -> !each.equals(workers.self()))).toList();
+        return workers.activeFor(key.id()).stream()
+                .sorted(Comparator.comparing(each -> !each.equals(workers.self())))
+                .toList();
     }
 
     void renew() throws InterruptedException {

@@ -49,11 +49,17 @@ public final class GivenKeys implements Section {
                 case NUMBER ->
                     values.put(key.text(), Long.valueOf(text.replace("_", "")).toString());
                 case SIZE -> values.put(key.text(), Long.toString(MemorySizes.parseBytes(text)));
-case DURATION -> values.put(key.text(), Durations.parse(text).toString());
+                case DURATION -> values.put(key.text(), Durations.parse(text).toString());
                 default -> typed(key.text()).ifPresent(value -> values.put(key.text(), value));
             }
         } catch (IllegalArgumentException e) {
-            refuseValue(key, switch (key.kind()) { case NUMBER -> "a whole number"; case SIZE -> "a size such as 500MB"; default -> "a duration such as 5s or 7d"; });
+            refuseValue(
+                    key,
+                    switch (key.kind()) {
+                        case NUMBER -> "a whole number";
+                        case SIZE -> "a size such as 500MB";
+                        default -> "a duration such as 5s or 7d";
+                    });
         }
     }
 

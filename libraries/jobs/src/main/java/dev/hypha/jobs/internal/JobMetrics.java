@@ -12,7 +12,8 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// The metrics of one driver or worker, under the name of its job. Jobs of one name on one node are added up. Thread safe.
+/// The metrics of one driver or worker, under the name of its job. Jobs of one name on one node are added up. Thread
+/// safe.
 public final class JobMetrics implements AutoCloseable {
     /// A counter keeps the values of jobs that have ended, so that a job is seen that lasts less than the time between
     /// two exports. Beyond this many names, jobs are counted together.

@@ -1,6 +1,5 @@
 package dev.hypha.jobs.internal;
 
-import java.util.HashMap;
 import dev.hypha.NodeId;
 import dev.hypha.jobs.internal.JobException.Kind;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,13 +93,14 @@ final class Master {
     }
 
     /// For each name, 1 if its newest job has failed, and else 0.
-Map<String, Long> failedByName() {
-Map<String, Long> failed = new HashMap<>();
-jobs.values().forEach(job -> failed.put(job.record.plan().name(), job.record.state() == JobState.FAILED ? 1L : 0L));
-return failed;
-}
+    Map<String, Long> failedByName() {
+        Map<String, Long> failed = new HashMap<>();
+        jobs.values()
+                .forEach(job -> failed.put(job.record.plan().name(), job.record.state() == JobState.FAILED ? 1L : 0L));
+        return failed;
+    }
 
-/// Returns the effects since the last call, in order.
+    /// Returns the effects since the last call, in order.
     List<MasterEffect> effects() {
         List<MasterEffect> wanted = List.copyOf(effects);
         effects.clear();

@@ -1,7 +1,5 @@
 package dev.hypha.jobs.internal;
 
-import dev.hypha.spi.ServiceMetrics;
-import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.Call;
 import dev.hypha.DistributedRuntime;
 import dev.hypha.NodeId;
@@ -9,7 +7,9 @@ import dev.hypha.NodeInfo;
 import dev.hypha.Placement;
 import dev.hypha.TaskContext;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.core.internal.bridge.NodeBridge;
 import dev.hypha.jobs.internal.JobException.Kind;
+import dev.hypha.spi.ServiceMetrics;
 import dev.hypha.spi.internal.BackgroundLoop;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,8 +44,8 @@ public final class MasterTask {
     private final Map<NodeId, Instant> invited = new HashMap<>();
     private final Set<NodeId> seen = new HashSet<>();
     private boolean outdone;
-/// A copy for exporters of metrics, which must not wait for the store.
-private volatile Map<String, Long> failed = Map.of();
+    /// A copy for exporters of metrics, which must not wait for the store.
+    private volatile Map<String, Long> failed = Map.of();
 
     private MasterTask(
             TaskContext task, JobKind kind, StoreSettings settings, CheckpointStore store, Leadership leadership) {
@@ -136,23 +136,25 @@ private volatile Map<String, Long> failed = Map.of();
 
     private void run() throws InterruptedException {
         MasterClient client = new MasterClient(runtime, kind);
-ServiceMetrics metrics = NodeBridge.of(runtime).metrics();
-String metric = "hypha." + kind.name() + ".failed";
-metrics.provideEach(metric, () -> failed);
+        ServiceMetrics metrics = NodeBridge.of(runtime).metrics();
+        String metric = "hypha." + kind.name() + ".failed";
+        metrics.provideEach(metric, () -> failed);
         try (BackgroundLoop _ = new BackgroundLoop("job-rivals", () -> lookForRivals(client)).startAfter(RIVALS)) {
             while (runtime.self().state() == NodeInfo.State.ACTIVE && !isOutdone()) {
                 records.check(); // not by the thread that has the lock: a store may be slow
                 tick().forEach(this::perform);
                 invite();
             }
-        } finally { metrics.provideEach(metric, Map::of); }
+        } finally {
+            metrics.provideEach(metric, Map::of);
+        }
     }
 
     private synchronized List<MasterEffect> tick() throws InterruptedException {
         Set<NodeId> gone = left();
         master.present(seen, clock.instant());
         master.tick(clock.instant(), gone, this::hasNode);
-failed = master.failedByName();
+        failed = master.failedByName();
         records.store(master.effects());
         long end = System.nanoTime() + TICK.toNanos();
         for (long left = TICK.toMillis();

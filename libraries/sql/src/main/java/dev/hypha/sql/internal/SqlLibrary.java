@@ -38,7 +38,10 @@ public final class SqlLibrary implements Library {
     static final DeclaredKey DISK_BYTES = new DeclaredKey(
             "sql.disk-bytes", Kind.SIZE, "20000000000", "How much one query may write to temporary files.");
     static final DeclaredKey FOLDER = new DeclaredKey(
-            "sql.folder", Kind.PATH, "", "Where temporary files of queries are; by default a temporary folder on a disk.");
+            "sql.folder",
+            Kind.PATH,
+            "",
+            "Where temporary files of queries are; by default a temporary folder on a disk.");
 
     public static final DeclaredMetric QUERIES = DeclaredMetric.counter(
             "hypha.sql.queries", "{query}", "Queries, and parts of others' queries, that have run on this node.");

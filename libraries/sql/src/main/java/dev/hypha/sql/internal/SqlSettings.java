@@ -1,8 +1,8 @@
 package dev.hypha.sql.internal;
 
-import dev.hypha.spi.internal.LocalDisk;
 import com.sun.management.OperatingSystemMXBean;
 import dev.hypha.spi.internal.DeclaredKey;
+import dev.hypha.spi.internal.LocalDisk;
 import dev.hypha.spi.internal.Section;
 import dev.hypha.sql.FileTable;
 import java.lang.management.ManagementFactory;

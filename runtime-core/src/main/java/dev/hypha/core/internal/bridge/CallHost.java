@@ -43,9 +43,9 @@ public interface CallHost {
     StoredRun.Control start(Call<?> call, StoredRun run);
 
     /// The name of the function that this thread executes.
-Optional<String> currentFunction();
+    Optional<String> currentFunction();
 
-/// The run whose function this thread executes.
+    /// The run whose function this thread executes.
     Optional<StoredRun> currentRun();
 
     /// The call that this thread executes, whose function is a [dev.hypha.spi.ProcessFunction].

@@ -1,6 +1,5 @@
 package dev.hypha.core.internal.caller;
 
-import java.util.function.ObjLongConsumer;
 import dev.hypha.spi.internal.NodeThread;
 import dev.hypha.transport.CloseReason;
 import dev.hypha.transport.FrameWriter;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The unwritten calls of one connection whose callee has enough of their kind, so that other calls pass them. The

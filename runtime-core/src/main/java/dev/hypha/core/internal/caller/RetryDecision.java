@@ -72,7 +72,11 @@ public enum RetryDecision {
             return ANOTHER_NODE;
         }
         Failure evicted = new Failure.Evicted(node, "the node drains");
-        return mayMove && attempt.repeatable && attempt.rules.whyNotAgain(evicted).isEmpty() ? GOES_ON : of(evicted, attempt);
+        return mayMove
+                        && attempt.repeatable
+                        && attempt.rules.whyNotAgain(evicted).isEmpty()
+                ? GOES_ON
+                : of(evicted, attempt);
     }
 
     /// Decides what happens when every node has refused the call. Nothing has run, so it does not matter whether

@@ -1,6 +1,5 @@
 package dev.hypha.core.internal.caller;
 
-import java.util.Collection;
 import dev.hypha.Call;
 import dev.hypha.CallFailedException;
 import dev.hypha.DistributedRuntime;
@@ -19,6 +18,7 @@ import dev.hypha.spi.ValueCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -41,7 +41,7 @@ public final class Scope<R> implements JoinScope<R> {
     private final Spawner<R> spawning;
     private final Function<Call<?>, ValueCodec> codecs;
     private final ScopeCalls<R> calls;
-private final ScopeInputs waitingInputs;
+    private final ScopeInputs waitingInputs;
     /// The calls whose outcomes [#next] and [#each] return.
     private final ScopeCalls<R>.Batch<Call<R>> common;
     private TimeLimit limit = TimeLimit.NONE;
@@ -58,8 +58,9 @@ private final ScopeInputs waitingInputs;
             Spawner<R> spawning,
             Function<Call<?>, ValueCodec> codecs,
             ScopeWindow window,
-            Duration cancelGrace, ScopeInputs waitingInputs) {
-this.waitingInputs = waitingInputs;
+            Duration cancelGrace,
+            ScopeInputs waitingInputs) {
+        this.waitingInputs = waitingInputs;
         this.codecs = codecs;
         this.spawning = spawning;
         this.node = node;
@@ -119,7 +120,7 @@ this.waitingInputs = waitingInputs;
             var _ = spawnNow(call, call, common);
         };
         ScopeInputs.Rest rest = restOf(inputs);
-return () -> new Loop<>(remaining, rest, spawn, common, ScopeCalls.Member::outcome);
+        return () -> new Loop<>(remaining, rest, spawn, common, ScopeCalls.Member::outcome);
     }
 
     @Override
@@ -132,7 +133,8 @@ return () -> new Loop<>(remaining, rest, spawn, common, ScopeCalls.Member::outco
             var _ = spawnNow(function.apply(input), input, batch);
         };
         ScopeInputs.Rest rest = restOf(inputs);
-return () -> new Loop<>(remaining, rest, spawn, batch, member -> new InputOutcome<>(member.input(), member.outcome()));
+        return () -> new Loop<>(
+                remaining, rest, spawn, batch, member -> new InputOutcome<>(member.input(), member.outcome()));
     }
 
     /// Only a collection can be counted without reading it. Inputs that wait for a rate need no more workers.
@@ -144,17 +146,19 @@ return () -> new Loop<>(remaining, rest, spawn, batch, member -> new InputOutcom
     private final class Loop<T, E> implements Iterator<E> {
         private final Iterator<?> inputs;
         private final ScopeInputs.Rest rest;
-private final Runnable spawnNext;
+        private final Runnable spawnNext;
         private final ScopeCalls<R>.Batch<T> batch;
         private final Function<ScopeCalls<R>.Member<T>, E> element;
         private boolean allSpawned;
 
         Loop(
-                Iterator<?> inputs, ScopeInputs.Rest rest, Runnable spawnNext,
+                Iterator<?> inputs,
+                ScopeInputs.Rest rest,
+                Runnable spawnNext,
                 ScopeCalls<R>.Batch<T> batch,
                 Function<ScopeCalls<R>.Member<T>, E> element) {
             this.inputs = inputs;
-this.rest = rest;
+            this.rest = rest;
             this.spawnNext = spawnNext;
             this.batch = batch;
             this.element = element;
@@ -195,14 +199,14 @@ this.rest = rest;
         boolean fill() throws InterruptedException {
             while (calls.hasRoom() && hasInput()) {
                 spawnNext.run();
-rest.spawned();
+                rest.spawned();
             }
             if (batch.isIdle() && hasInput() && calls.awaitRoom()) { // other calls filled the window
                 spawnNext.run();
-rest.spawned();
+                rest.spawned();
             }
             rest.windowIsFull();
-return !batch.isIdle();
+            return !batch.isIdle();
         }
 
         private boolean hasInput() {
@@ -247,7 +251,8 @@ return !batch.isIdle();
             Map.Entry<K, Call<R>> next = remaining.next();
             var _ = spawnNow(next.getValue(), next.getKey(), batch);
         };
-        Loop<K, Outcome<R>> loop = new Loop<>(remaining, restOf(named.keySet()), spawn, batch, ScopeCalls.Member::outcome);
+        Loop<K, Outcome<R>> loop =
+                new Loop<>(remaining, restOf(named.keySet()), spawn, batch, ScopeCalls.Member::outcome);
         Map<K, V> values = new HashMap<>();
         try {
             while (loop.fill()) {

@@ -1,7 +1,6 @@
 package dev.hypha.core.internal.caller;
 
 import dev.hypha.Call;
-import java.util.Optional;
 import dev.hypha.JoinHandle;
 import dev.hypha.JoinScope.Counts;
 import dev.hypha.Outcome;
@@ -17,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

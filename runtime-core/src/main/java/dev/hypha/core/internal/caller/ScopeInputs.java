@@ -1,12 +1,13 @@
 package dev.hypha.core.internal.caller;
 
-import java.util.Iterator;
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.hypha.Call;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Iterator;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjLongConsumer;
 /// The inputs that wait beyond the windows of a node's scopes. Thread safe.
+
 public final class ScopeInputs {
     private final Queue<Rest> waiting = new ConcurrentLinkedQueue<>();
 

@@ -35,7 +35,7 @@ public final class ChannelInbox {
     private long credit;
 
     private long arrived;
-private boolean finished;
+    private boolean finished;
     private boolean abandoned;
     private @Nullable String broken;
 
@@ -59,7 +59,7 @@ private boolean finished;
                 return;
             }
             credit -= length;
-arrived += length;
+            arrived += length;
             fill(bytes, length);
             waiting = reader;
         }
@@ -84,7 +84,7 @@ arrived += length;
                         + "' where the sender has credit for " + credit);
             }
             credit -= length;
-arrived += length;
+            arrived += length;
             if (length >= KEEP_MIN) {
                 chunks.add(ChannelChunk.of(frame.retain()));
             } else {
@@ -195,9 +195,11 @@ arrived += length;
         return !chunks.isEmpty() || finished || broken != null;
     }
 
-    synchronized long arrived() { return arrived; }
+    synchronized long arrived() {
+        return arrived;
+    }
 
-synchronized boolean hasChunks() {
+    synchronized boolean hasChunks() {
         return !chunks.isEmpty();
     }
 

@@ -30,7 +30,7 @@ public final class ChannelReader extends ChannelWait implements ChannelReceiver,
     // Guarded by this.
     private @Nullable ChannelChunk current;
     private long unreturned;
-private long bytesRead;
+    private long bytesRead;
 
     public ChannelReader(ChannelHost host, ChannelAddress address, ChannelOwner owner) {
         this.host = host;
@@ -141,12 +141,12 @@ private long bytesRead;
     }
 
     @Override
-public synchronized long unread() {
-@Nullable ChannelInbox from = inbox;
-return closed || from == null ? 0 : from.arrived() - bytesRead;
-}
+    public synchronized long unread() {
+        @Nullable ChannelInbox from = inbox;
+        return closed || from == null ? 0 : from.arrived() - bytesRead;
+    }
 
-private void checkOpen() {
+    private void checkOpen() {
         if (closed) {
             throw new ChannelException(ChannelErrors.closedHere(address));
         }
@@ -179,7 +179,7 @@ private void checkOpen() {
     /// Allows the sender to send more, in sufficiently large steps.
     private void consumed(int bytes) {
         unreturned += bytes;
-bytesRead += bytes;
+        bytesRead += bytes;
         @Nullable ChannelInbox from = inbox;
         if (unreturned >= windowBytes / 4 && from != null) {
             long giving = unreturned;

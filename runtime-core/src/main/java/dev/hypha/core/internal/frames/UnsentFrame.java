@@ -1,14 +1,15 @@
 package dev.hypha.core.internal.frames;
 
-import dev.hypha.spi.WireReader;
 import dev.hypha.spi.WireException;
+import dev.hypha.spi.WireReader;
+import dev.hypha.transport.CloseReason;
+import dev.hypha.transport.FrameType;
+import dev.hypha.transport.FrameWriter;
 import dev.hypha.transport.OutgoingFrame;
 import java.util.HashMap;
-import dev.hypha.transport.FrameType;
-import dev.hypha.transport.CloseReason;
 import java.util.Map;
 import java.util.TreeMap;
-import dev.hypha.transport.FrameWriter;
+
 /// The UNSENT frame of `docs/protocol.md`: the callee's share of the calls that wait at the caller. It replaces the
 /// previous one.
 ///

@@ -1,6 +1,5 @@
 package dev.hypha.core.internal.scheduling;
 
-import java.util.function.ToLongFunction;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -360,24 +360,28 @@ public final class ProcessorQueue<C> {
     /// Estimates the processor time of the waiting calls.
     ///
     /// @param atCallers how many more calls of the same function wait elsewhere; asked once for each function
-public long waitingWork(long now, ToLongFunction<C> atCallers) {
-Map<FunctionProfile, Ticket<C>> examples = new HashMap<>();
+    public long waitingWork(long now, ToLongFunction<C> atCallers) {
+        Map<FunctionProfile, Ticket<C>> examples = new HashMap<>();
         Map<FunctionProfile, Long> running = new HashMap<>();
         for (Ticket<C> each : watched) {
             if (!each.abandoned) {
                 examples.put(each.function, each);
-running.merge(each.function, each.isDeclared() ? now - each.granted : each.used(), Math::min);
+                running.merge(each.function, each.isDeclared() ? now - each.granted : each.used(), Math::min);
             }
         }
         double sum = 0;
         for (NavigableSet<Ticket<C>> line : lines.all()) {
             examples.put(line.first().function, line.first());
-sum += meanWork(line.first(), running) * line.size();
-}
-for (Ticket<C> each : examples.values()) { sum += meanWork(each, running) * (double) atCallers.applyAsLong(each.call); }
-return (long) sum; }
+            sum += meanWork(line.first(), running) * line.size();
+        }
+        for (Ticket<C> each : examples.values()) {
+            sum += meanWork(each, running) * (double) atCallers.applyAsLong(each.call);
+        }
+        return (long) sum;
+    }
 
-private double meanWork(Ticket<C> call, Map<FunctionProfile, Long> running) {
-return (double) call.function.meanWork(running.getOrDefault(call.function, 0L)) * Math.max(1, call.terms.processors());
-}
+    private double meanWork(Ticket<C> call, Map<FunctionProfile, Long> running) {
+        return (double) call.function.meanWork(running.getOrDefault(call.function, 0L))
+                * Math.max(1, call.terms.processors());
+    }
 }

@@ -110,7 +110,7 @@ class ProcessorQueueTest implements Effects<String> {
         arrive("b", 2, render);
         arrive(ticket("c1", render, 1, 0));
         assertEquals(MILLISECONDS.toNanos(7 * 500), queue.waitingWork(now, _ -> 0));
-assertEquals(MILLISECONDS.toNanos(107 * 500), queue.waitingWork(now, _ -> 100));
+        assertEquals(MILLISECONDS.toNanos(107 * 500), queue.waitingWork(now, _ -> 100));
         List<String> order = new ArrayList<>();
         while (!running.isEmpty()) {
             assertEquals(order.size() < 8 ? List.of() : List.of('a', 'b', 'c'), offers);

@@ -157,7 +157,7 @@ class BrowserTest {
         Placement second = Placement.onNode(new NodeId("worker-2"));
         try (ClusterRuntime nightly = joining("nightly").client().start()) {
             JoinHandle<String> parent = client.spawn(ShopCalls.ship(1).on(first));
-JoinHandle<Integer> straggler =
+            JoinHandle<Integer> straggler =
                     nightly.spawn(ShopCalls.inventory(900).on(second).named("<b>hall</b>"));
             for (int order = 10; order < 22; order += 3) {
                 for (JoinHandle<Long> each : List.of(
@@ -174,7 +174,7 @@ JoinHandle<Integer> straggler =
                 run("timeline");
             } finally {
                 straggler.cancel();
-parent.cancel();
+                parent.cancel();
             }
         }
     }

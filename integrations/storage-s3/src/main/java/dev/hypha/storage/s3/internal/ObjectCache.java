@@ -1,8 +1,8 @@
 package dev.hypha.storage.s3.internal;
 
+import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.MemorySizes;
 import dev.hypha.spi.internal.LocalDisk;
-import dev.hypha.spi.FileTrouble;
 import dev.hypha.spi.internal.NodeFolder;
 import dev.hypha.spi.internal.ObjectCopies;
 import dev.hypha.spi.internal.ObjectPath;
@@ -111,8 +111,7 @@ final class ObjectCache {
 
     private Path folder() throws IOException {
         if (folder == null) {
-            Path parent = settings.path(S3Library.CACHE_FOLDER)
-                    .orElseGet(LocalDisk::defaultFolder);
+            Path parent = settings.path(S3Library.CACHE_FOLDER).orElseGet(LocalDisk::defaultFolder);
             folder = NodeFolder.create(Files.createDirectories(parent).toRealPath(), ObjectCopies.FOLDER);
             Runtime.getRuntime().addShutdownHook(new Thread(folder::close));
         }

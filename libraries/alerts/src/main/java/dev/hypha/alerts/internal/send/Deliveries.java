@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Deliveries {
     private static final String ENDED = "ended";
     /// The receiver was set while the alert was open, but has confirmed nothing.
-private static final String OWED = "owed";
+    private static final String OWED = "owed";
 
     private final Map<String, String> confirmed = new ConcurrentHashMap<>();
 
@@ -29,7 +29,8 @@ private static final String OWED = "owed";
     /// Whether a receiver has yet to hear of an alert's state. Whoever has heard of its beginning hears of its end.
     boolean isDue(Receiver receiver, Alert alert) {
         String known = confirmed.get(key(receiver, alert));
-        if (alert.state() == Alert.State.ENDED && !OWED.equals(known)) { return known != null && !known.equals(ENDED);
+        if (alert.state() == Alert.State.ENDED && !OWED.equals(known)) {
+            return known != null && !known.equals(ENDED);
         }
         return isWanted(receiver, alert) && !version(alert).equals(known) && !ENDED.equals(known);
     }

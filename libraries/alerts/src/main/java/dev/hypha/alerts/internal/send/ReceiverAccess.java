@@ -1,28 +1,34 @@
 package dev.hypha.alerts.internal.send;
 
-import java.util.List;
-import java.nio.file.FileSystemException;
-import javax.net.ssl.SSLContext;
-import dev.hypha.security.internal.HttpClients;
-import javax.net.ssl.SSLException;
-import java.security.cert.X509Certificate;
-import dev.hypha.security.pem.PemKeys;
-import java.nio.charset.CharacterCodingException;
-import java.util.Base64;
-import dev.hypha.spi.internal.SecretFiles;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.hypha.security.pem.Passphrase;
-import java.security.GeneralSecurityException;
+
 import dev.hypha.security.SecurityRefusal;
+import dev.hypha.security.internal.HttpClients;
+import dev.hypha.security.pem.Passphrase;
 import dev.hypha.security.pem.Pem;
+import dev.hypha.security.pem.PemKeys;
+import dev.hypha.spi.internal.SecretFiles;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
 /// The files with which a console proves itself to a receiver, and checks it.
 ///
 /// @param tokenFile has a bearer token
 /// @param trustFile has the authorities that replace those of the JDK
-public record ReceiverAccess(Optional<Path> tokenFile, Optional<Login> login, Optional<Path> trustFile, Optional<ClientCertificate> certificate) {
+public record ReceiverAccess(
+        Optional<Path> tokenFile,
+        Optional<Login> login,
+        Optional<Path> trustFile,
+        Optional<ClientCertificate> certificate) {
     /// For basic authentication.
     public record Login(String username, Path passwordFile) {}
 
@@ -35,7 +41,9 @@ public record ReceiverAccess(Optional<Path> tokenFile, Optional<Login> login, Op
             String pair = login.get().username + ":" + password().orElse("");
             return Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
         }
-        return tokenFile.isEmpty() ? Optional.empty() : Optional.of("Bearer " + SecretFiles.token(tokenFile.get()).orElse(""));
+        return tokenFile.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Bearer " + SecretFiles.token(tokenFile.get()).orElse(""));
     }
 
     private Optional<String> password() throws IOException {
@@ -52,7 +60,10 @@ public record ReceiverAccess(Optional<Path> tokenFile, Optional<Login> login, Op
         try {
             List<X509Certificate> roots = trustFile.isPresent() ? Pem.certificates(trustFile.get()) : List.of();
             if (certificate.isPresent()) {
-                return Optional.of(HttpClients.tls(roots, PemKeys.read(certificate.get().keyFile, Passphrase.NONE), Pem.certificates(certificate.get().file)));
+                return Optional.of(HttpClients.tls(
+                        roots,
+                        PemKeys.read(certificate.get().keyFile, Passphrase.NONE),
+                        Pem.certificates(certificate.get().file)));
             }
             return trustFile.isPresent() ? Optional.of(HttpClients.tls(roots)) : Optional.empty();
         } catch (GeneralSecurityException | IOException | SecurityRefusal e) {

@@ -1,23 +1,24 @@
 package dev.hypha.alerts.internal.send;
 
-import org.jspecify.annotations.Nullable;
-import java.net.http.HttpRequest;
-import java.util.List;
-import java.nio.file.FileSystemException;
-import java.util.UUID;
-import dev.hypha.alerts.internal.AlertJson;
-import java.net.http.HttpResponse;
-import java.net.http.HttpClient;
-import java.net.URI;
-import java.util.ArrayList;
-import dev.hypha.security.internal.HttpClients;
-import javax.net.ssl.SSLException;
-import java.time.Instant;
-import java.util.Optional;
-import java.time.Duration;
-import java.io.IOException;
 import dev.hypha.alerts.Alert;
+import dev.hypha.alerts.internal.AlertJson;
+import dev.hypha.security.internal.HttpClients;
 import dev.hypha.spi.FileTrouble;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
 /// Makes the requests to one receiver, and explains their failures. One thread sends, and any may close it.
 public final class ReceiverClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -52,8 +53,23 @@ public final class ReceiverClient implements AutoCloseable {
     }
 
     private static Alert testAlert(String id, Receiver receiver, Instant since, Optional<Instant> until) {
-        return new Alert(id, until.isEmpty() ? Alert.State.OPEN : Alert.State.ENDED, receiver.least(), "test", "This is a test",
-                "Somebody has run 'hypha alerts test'; nothing is wrong.", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), since, until, 1, "", Optional.empty());
+        return new Alert(
+                id,
+                until.isEmpty() ? Alert.State.OPEN : Alert.State.ENDED,
+                receiver.least(),
+                "test",
+                "This is a test",
+                "Somebody has run 'hypha alerts test'; nothing is wrong.",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                since,
+                until,
+                1,
+                "",
+                Optional.empty());
     }
 
     /// Returns nothing if the receiver has confirmed the alert.
@@ -81,7 +97,8 @@ public final class ReceiverClient implements AutoCloseable {
         }
         for (@Nullable Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof SSLException) {
-                return "TLS fails (" + each.getMessage() + "); a private authority needs trust-file, and a client certificate needs certificate-file and key-file";
+                return "TLS fails (" + each.getMessage()
+                        + "); a private authority needs trust-file, and a client certificate needs certificate-file and key-file";
             }
         }
         return "it does not answer (" + failure.getClass().getSimpleName() + ")";
@@ -96,7 +113,11 @@ public final class ReceiverClient implements AutoCloseable {
         } else if (answer.status() == 401) {
             said += " (check username and password-file, or token-file)";
         }
-        return new Trouble("it answers with status " + answer.status(), said, answer.retryAfter(), answer.retryAfter().isPositive());
+        return new Trouble(
+                "it answers with status " + answer.status(),
+                said,
+                answer.retryAfter(),
+                answer.retryAfter().isPositive());
     }
 
     private Answer show(Alert alert) throws IOException, InterruptedException {

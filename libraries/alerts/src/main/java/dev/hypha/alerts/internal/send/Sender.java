@@ -1,26 +1,13 @@
 package dev.hypha.alerts.internal.send;
 
-import dev.hypha.alerts.internal.send.ReceiverClient.Trouble;
 import dev.hypha.alerts.Alert;
-import dev.hypha.alerts.internal.AlertJson;
-import dev.hypha.security.internal.HttpClients;
-import dev.hypha.spi.FileTrouble;
+import dev.hypha.alerts.internal.send.ReceiverClient.Trouble;
 import dev.hypha.spi.internal.BackgroundLoop;
-import dev.hypha.spi.internal.SecretFiles;
 import dev.hypha.transport.Backoff;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -30,17 +17,15 @@ import org.slf4j.LoggerFactory;
 /// Brings alerts to one receiver, on a thread of its own, and tries again until it confirms them.
 public final class Sender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
-    
+
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    
-
     private final Receiver receiver;
-    
+
     private final Deliveries deliveries;
     private final Supplier<List<Alert>> alerts;
     private final ShownAlerts shown;
-private final ReceiverClient client;
+    private final ReceiverClient client;
     private final Backoff backoff =
             new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30), RandomGenerator.getDefault());
     private final BackgroundLoop loop;
@@ -48,13 +33,11 @@ private final ReceiverClient client;
     private volatile Optional<String> problem = Optional.empty();
     private Optional<String> logged = Optional.empty();
 
-    
-
     /// @param alerts returns the alerts that this console is to send
     public Sender(Receiver receiver, Messages messages, Deliveries deliveries, Supplier<List<Alert>> alerts) {
         this.receiver = receiver;
         this.shown = new ShownAlerts(messages);
-this.client = new ReceiverClient(receiver, messages, shown);
+        this.client = new ReceiverClient(receiver, messages, shown);
         this.deliveries = deliveries;
         this.alerts = alerts;
         this.loop = new BackgroundLoop("alerts-sender", this::send).start();
@@ -75,7 +58,8 @@ this.client = new ReceiverClient(receiver, messages, shown);
         if (isClosed) {
             return BackgroundLoop.END; // closing has broken the request
         }
-        problem = failure.map(it -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + it.why() + it.details() + "; they are sent again until it does");
+        problem = failure.map(it -> "HYP-ALERT-003 " + receiver.name() + " does not get its alerts: " + it.why()
+                + it.details() + "; they are sent again until it does");
         if (!failure.map(Trouble::why).equals(logged)) {
             problem.ifPresent(LOG::warn);
         }
@@ -93,24 +77,31 @@ this.client = new ReceiverClient(receiver, messages, shown);
     private Optional<Trouble> sendAll() throws InterruptedException {
         Optional<Trouble> failure = Optional.empty();
         List<Alert> all = alerts.get();
-shown.retain(all);
-for (Alert alert : all) {
-if (deliveries.isDue(receiver, alert) || needsRepeat(alert)) {
-Optional<Trouble> trouble = client.send(alert);
-if (trouble.isEmpty()) { deliveries.confirm(receiver, alert); }
-else if (trouble.get().stopsOthers()) { return trouble; }
-else { failure = trouble; }
-}}
-return failure;
-}
+        shown.retain(all);
+        for (Alert alert : all) {
+            if (deliveries.isDue(receiver, alert) || needsRepeat(alert)) {
+                Optional<Trouble> trouble = client.send(alert);
+                if (trouble.isEmpty()) {
+                    deliveries.confirm(receiver, alert);
+                } else if (trouble.get().stopsOthers()) {
+                    return trouble;
+                } else {
+                    failure = trouble;
+                }
+            }
+        }
+        return failure;
+    }
 
-private boolean needsRepeat(Alert alert) {
-return receiver.kind() == Receiver.Kind.ALERTMANAGER
-&& (alert.state() == Alert.State.OPEN ? Deliveries.isWanted(receiver, alert) : deliveries.knowsEnd(receiver, alert))
-&& shown.needsRepeat(alert, Instant.now());
-}
+    private boolean needsRepeat(Alert alert) {
+        return receiver.kind() == Receiver.Kind.ALERTMANAGER
+                && (alert.state() == Alert.State.OPEN
+                        ? Deliveries.isWanted(receiver, alert)
+                        : deliveries.knowsEnd(receiver, alert))
+                && shown.needsRepeat(alert, Instant.now());
+    }
 
-@Override
+    @Override
     public void close() {
         isClosed = true;
         loop.close();

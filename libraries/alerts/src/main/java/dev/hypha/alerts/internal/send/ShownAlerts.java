@@ -1,14 +1,15 @@
 package dev.hypha.alerts.internal.send;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import dev.hypha.alerts.Alert;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
-import java.time.Instant;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /// What an Alertmanager was last told. It forgets all when it restarts, and ends the alerts that are not repeated. So
 /// both open alerts and recent ends are repeated. For one thread.
 final class ShownAlerts {
@@ -20,7 +21,12 @@ final class ShownAlerts {
 
     /// @param ends by each set of labels that the alert has had, as each is an alert of its own there
     /// @param since when it was first told of this state
-    private record Shown(Map<Map<String, String>, Instant> ends, Map<String, String> labels, Alert.State state, Instant since, Instant at) {}
+    private record Shown(
+            Map<Map<String, String>, Instant> ends,
+            Map<String, String> labels,
+            Alert.State state,
+            Instant since,
+            Instant at) {}
 
     ShownAlerts(Messages messages) {
         this.messages = messages;
@@ -32,7 +38,9 @@ final class ShownAlerts {
         if (alert.state() == Alert.State.OPEN) {
             return isTime || (last != null && !last.labels.equals(messages.labels(alert)));
         }
-        Instant ended = last != null && last.state == Alert.State.ENDED ? last.since : alert.until().orElse(alert.since());
+        Instant ended = last != null && last.state == Alert.State.ENDED
+                ? last.since
+                : alert.until().orElse(alert.since());
         return isTime && ended.plus(VALID).isAfter(last == null ? now : last.at);
     }
 
@@ -42,7 +50,9 @@ final class ShownAlerts {
         Map<Map<String, String>, Instant> ends = new LinkedHashMap<>(last == null ? Map.of() : last.ends);
         Map<String, String> labels = messages.labels(alert);
         ends.replaceAll((_, end) -> end.isAfter(now) ? now : end);
-        ends.entrySet().removeIf(each -> !each.getKey().equals(labels) && each.getValue().plus(VALID).isBefore(now));
+        ends.entrySet()
+                .removeIf(each -> !each.getKey().equals(labels)
+                        && each.getValue().plus(VALID).isBefore(now));
         ends.put(labels, alert.state() == Alert.State.OPEN ? now.plus(VALID) : ends.getOrDefault(labels, now));
         return ends;
     }

@@ -1,7 +1,5 @@
 package dev.hypha.blobs.internal.transfer;
 
-import java.util.zip.CRC32C;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,6 +7,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /// Computes a SHA-256, in hexadecimal, and a far cheaper checksum by which a node knows the same bytes again.
 /// For one thread at a time.
@@ -16,17 +16,25 @@ public final class Digest {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Optional<MessageDigest> sha;
-private final CRC32C checksum = new CRC32C();
+    private final CRC32C checksum = new CRC32C();
     private long bytes;
 
-    public Digest() { this(Optional.of(newSha())); }
+    public Digest() {
+        this(Optional.of(newSha()));
+    }
 
-private Digest(Optional<MessageDigest> sha) { this.sha = sha; }
+    private Digest(Optional<MessageDigest> sha) {
+        this.sha = sha;
+    }
 
-/// One that has no [#text].
-public static Digest onlyChecksum() { return new Digest(Optional.empty()); }
+    /// One that has no [#text].
+    public static Digest onlyChecksum() {
+        return new Digest(Optional.empty());
+    }
 
-private static MessageDigest newSha() { try { return MessageDigest.getInstance("SHA-256");
+    private static MessageDigest newSha() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
@@ -48,7 +56,7 @@ private static MessageDigest newSha() { try { return MessageDigest.getInstance("
     public Digest add(ByteBuffer more) {
         bytes += more.remaining();
         sha.ifPresent(it -> it.update(more.duplicate()));
-checksum.update(more.duplicate());
+        checksum.update(more.duplicate());
         return this;
     }
 
@@ -63,9 +71,11 @@ checksum.update(more.duplicate());
         return this;
     }
 
-    public long checksum() { return checksum.getValue(); }
+    public long checksum() {
+        return checksum.getValue();
+    }
 
-/// Ends the computation.
+    /// Ends the computation.
     public String text() {
         return HexFormat.of().formatHex(sha.orElseThrow().digest());
     }

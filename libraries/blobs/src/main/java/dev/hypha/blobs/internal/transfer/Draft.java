@@ -1,33 +1,36 @@
 package dev.hypha.blobs.internal.transfer;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Predicate;
 
 /// A file that is arriving, in pieces of any order. Thread safe.
 public final class Draft {
     private final Path file;
     private final long bytes;
     private Digest digest = new Digest();
-private Predicate<Digest> isExpected;
+    private Predicate<Digest> isExpected;
     private boolean sealed;
 
     /// Begins to fill an empty file, whose final length and hash are known.
     public Draft(Path file, long bytes, String sha256) {
         this.file = file;
         this.bytes = bytes;
-        this.isExpected = it -> it.text().equals(sha256); }
+        this.isExpected = it -> it.text().equals(sha256);
+    }
 
-/// Spares the hash of bytes that this node has hashed already. Call it before the first piece.
-public synchronized void expectChecksum(long checksum) {
-digest = Digest.onlyChecksum();
-isExpected = it -> it.checksum() == checksum;
-}
+    /// Spares the hash of bytes that this node has hashed already. Call it before the first piece.
+    public synchronized void expectChecksum(long checksum) {
+        digest = Digest.onlyChecksum();
+        isExpected = it -> it.checksum() == checksum;
+    }
 
-public synchronized long checksum() { return digest.checksum(); }
+    public synchronized long checksum() {
+        return digest.checksum();
+    }
 
     public Path file() {
         return file;

@@ -1,6 +1,5 @@
 package dev.hypha.graph.internal.cluster;
 
-import java.util.concurrent.atomic.LongAdder;
 import static dev.hypha.graph.internal.EngineAccess.access;
 
 import dev.hypha.ChannelException;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Links over the runtime's channels, one in each direction between any two workers. The channels' credit limits the
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelLinks implements Links {
     private final int worker;
     private final List<Peer> peers = new ArrayList<>();
-private final LongAdder received = new LongAdder();
-/// The bytes of the last exchange, until the worker has processed them.
-private volatile long inWork;
+    private final LongAdder received = new LongAdder();
+    /// The bytes of the last exchange, until the worker has processed them.
+    private volatile long inWork;
 
     private record Peer(
             int worker, ChannelSender sender, ChannelReceiver receiver, ColumnWriter writer, ColumnReader reader) {}
@@ -49,7 +49,7 @@ private volatile long inWork;
                         throw new ChannelException("HYP-GRAPH-003 worker " + from + " has ended");
                     }
                     links.received.add(read);
-return read;
+                    return read;
                 });
                 links.peers.add(new Peer(other, sender, receiver, access().writer(sender::write), reader));
             }
@@ -60,7 +60,7 @@ return read;
     @Override
     public void exchange(Sender sender, Receiver receiver) throws IOException, InterruptedException {
         processed();
-AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         Thread self = Thread.currentThread();
         List<Thread> listeners = new ArrayList<>();
         for (Peer peer : peers) {
@@ -97,7 +97,7 @@ AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
             Thread.interrupted();
             rethrow(failure.get());
         }
-inWork = received.sumThenReset();
+        inWork = received.sumThenReset();
     }
 
     private void rethrow(@Nullable Throwable failure) throws IOException {
@@ -111,11 +111,16 @@ inWork = received.sumThenReset();
     }
 
     /// What other workers have sent, and this one has not processed. For any thread.
-long backlog() { return inWork + peers.stream().mapToLong(peer -> peer.receiver().unread()).sum(); }
+    long backlog() {
+        return inWork
+                + peers.stream().mapToLong(peer -> peer.receiver().unread()).sum();
+    }
 
-void processed() { inWork = 0; }
+    void processed() {
+        inWork = 0;
+    }
 
-@Override
+    @Override
     public long bytesSent() {
         return peers.stream().mapToLong(peer -> access().bytes(peer.writer())).sum();
     }

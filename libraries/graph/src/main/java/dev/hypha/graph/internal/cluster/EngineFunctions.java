@@ -176,13 +176,13 @@ public final class EngineFunctions {
                         task.receive(WorkerChannels.commands(start).name());
                 ChannelSender reports = task.send(WorkerChannels.reports(start));
                 ChannelLinks links = ChannelLinks.open(task, start);
-JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
+                JobMetrics metrics = JobMetrics.of(task.runtime(), spec.name());
                 Worker worker = worker(task, spec, start, links, store, reports)) {
             metrics.gauge("hypha.graph.backlog", () -> Optional.of(links.backlog()));
-@Nullable Command command = start.first();
+            @Nullable Command command = start.first();
             while (command != null && !(command instanceof Command.Stop)) {
                 Optional<Report> report = worker.perform(command);
-links.processed();
+                links.processed();
                 if (report.isPresent()) {
                     report(reports, report.get());
                 }

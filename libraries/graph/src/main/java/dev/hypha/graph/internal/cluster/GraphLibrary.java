@@ -40,9 +40,14 @@ public final class GraphLibrary implements Library {
                         .by(JOB),
                 gauge("hypha.graph.waiting", "{job}", "Graph jobs that wait for workers.")
                         .by(JOB),
-                gauge("hypha.graph.failed", "{job}", "On the master: 1 if the newest graph job of a name has failed.").by(JOB),
-gauge("hypha.graph.backlog", "By", "Bytes from other workers that this node has yet to process. A slow one has some most often.").by(JOB),
-histogram("hypha.graph.superstep.duration", "s", "Time until all workers have completed a superstep."),
+                gauge("hypha.graph.failed", "{job}", "On the master: 1 if the newest graph job of a name has failed.")
+                        .by(JOB),
+                gauge(
+                                "hypha.graph.backlog",
+                                "By",
+                                "Bytes from other workers that this node has yet to process. A slow one has some most often.")
+                        .by(JOB),
+                histogram("hypha.graph.superstep.duration", "s", "Time until all workers have completed a superstep."),
                 histogram(
                         "hypha.graph.checkpoint.duration",
                         "s",

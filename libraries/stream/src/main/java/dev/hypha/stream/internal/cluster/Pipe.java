@@ -1,6 +1,5 @@
 package dev.hypha.stream.internal.cluster;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.hypha.ChannelAddress;
 import dev.hypha.ChannelException;
 import dev.hypha.ChannelReceiver;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// Messages of any length between two parties of an execution, over a channel in each direction. A thread receives them
@@ -34,7 +34,7 @@ final class Pipe implements AutoCloseable {
     private final NodeId node;
     private final BlockingQueue<Supplier<byte[]>> arrived = new LinkedBlockingQueue<>();
     private final AtomicLong unread = new AtomicLong();
-private final Thread listener;
+    private final Thread listener;
 
     /// Connects two parties.
     ///
@@ -51,7 +51,7 @@ private final Thread listener;
             while (true) {
                 byte[] message = read(ByteBuffer.wrap(read(Integer.BYTES)).getInt());
                 unread.addAndGet(Integer.BYTES + (long) message.length);
-arrived.add(() -> message);
+                arrived.add(() -> message);
             }
         } catch (InterruptedException | RuntimeException | Error e) {
             arrived.add(new Supplier<>() {
@@ -98,11 +98,14 @@ arrived.add(() -> message);
 
     byte[] receive() throws InterruptedException {
         byte[] message = arrived.take().get();
-unread.addAndGet(-(Integer.BYTES + (long) message.length));
-return message; }
+        unread.addAndGet(-(Integer.BYTES + (long) message.length));
+        return message;
+    }
 
-/// The bytes of the messages that wait for [#receive]. For any thread.
-long unread() { return unread.get(); }
+    /// The bytes of the messages that wait for [#receive]. For any thread.
+    long unread() {
+        return unread.get();
+    }
 
     @Override
     public void close() {

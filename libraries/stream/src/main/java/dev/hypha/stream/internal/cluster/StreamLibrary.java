@@ -56,9 +56,14 @@ public final class StreamLibrary implements Library {
                         .by(JOB),
                 gauge("hypha.stream.waiting", "{job}", "Stream jobs that wait for workers.")
                         .by(JOB),
-                gauge("hypha.stream.failed", "{job}", "On the master: 1 if the newest stream job of a name has failed.").by(JOB),
-gauge("hypha.stream.backlog", "By", "Bytes from other workers that this node has yet to process. A slow one has some most often.").by(JOB),
-histogram("hypha.stream.round.duration", "s", "Time until all workers have completed a round."),
+                gauge("hypha.stream.failed", "{job}", "On the master: 1 if the newest stream job of a name has failed.")
+                        .by(JOB),
+                gauge(
+                                "hypha.stream.backlog",
+                                "By",
+                                "Bytes from other workers that this node has yet to process. A slow one has some most often.")
+                        .by(JOB),
+                histogram("hypha.stream.round.duration", "s", "Time until all workers have completed a round."),
                 histogram(
                         "hypha.stream.checkpoint.duration",
                         "s",

@@ -1,9 +1,8 @@
 package dev.hypha.stream.internal.cluster;
 
-import dev.hypha.jobs.internal.JobMetrics;
-import java.util.Optional;
 import dev.hypha.NodeId;
 import dev.hypha.TaskContext;
+import dev.hypha.jobs.internal.JobMetrics;
 import dev.hypha.jobs.internal.OwnThread;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.plan.Job;
@@ -14,6 +13,7 @@ import dev.hypha.stream.internal.worker.WorkerLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -26,9 +26,9 @@ public final class WorkerTask implements WorkerLoop.Links, AutoCloseable {
 
     private final Pipe driver;
     private final Map<Integer, Pipe> peers = new TreeMap<>();
-private volatile boolean isExchanging;
-/// The bytes of the last exchange, until the worker has processed them.
-private volatile long inWork;
+    private volatile boolean isExchanging;
+    /// The bytes of the last exchange, until the worker has processed them.
+    private volatile long inWork;
 
     private WorkerTask(TaskContext task, Start start) {
         driver = new Pipe(task, start.launch.id(), start.worker, Pipe.DRIVER, start.driver);
@@ -41,8 +41,9 @@ private volatile long inWork;
 
     public static void run(TaskContext task, String name, Supplier<Job> job, Start start) throws InterruptedException {
         OwnThread.call("stream-" + name + "-" + start.worker, task, () -> {
-            try (WorkerTask links = new WorkerTask(task, start); JobMetrics metrics = JobMetrics.of(task.runtime(), name)) {
-metrics.gauge("hypha.stream.backlog", () -> Optional.of(links.backlog()));
+            try (WorkerTask links = new WorkerTask(task, start);
+                    JobMetrics metrics = JobMetrics.of(task.runtime(), name)) {
+                metrics.gauge("hypha.stream.backlog", () -> Optional.of(links.backlog()));
                 WorkerLoop.run(job, start.launch, start.worker, start.nodes.size(), links);
                 // The pipes stay open. Otherwise other workers could report their loss before the cause arrives.
                 while (!task.cancellation().isRequested()) {
@@ -62,28 +63,32 @@ metrics.gauge("hypha.stream.backlog", () -> Optional.of(links.backlog()));
 
     @Override
     public List<byte[]> exchange(List<byte[]> mail) throws InterruptedException {
-isExchanging = true;
+        isExchanging = true;
         for (Map.Entry<Integer, Pipe> peer : peers.entrySet()) {
             peer.getValue().send(mail.get(peer.getKey()));
         }
         List<byte[]> received = new ArrayList<>(mail);
-long bytes = 0;
+        long bytes = 0;
         for (Map.Entry<Integer, Pipe> peer : peers.entrySet()) {
             received.set(peer.getKey(), peer.getValue().receive());
-bytes += received.get(peer.getKey()).length;
+            bytes += received.get(peer.getKey()).length;
         }
         inWork = bytes;
-isExchanging = false;
-return received;
+        isExchanging = false;
+        return received;
     }
 
-/// A worker that waits for a slow one has unread mail of the others, but is not behind.
-private long backlog() { return isExchanging ? 0 : inWork + peers.values().stream().mapToLong(Pipe::unread).sum(); }
+    /// A worker that waits for a slow one has unread mail of the others, but is not behind.
+    private long backlog() {
+        return isExchanging
+                ? 0
+                : inWork + peers.values().stream().mapToLong(Pipe::unread).sum();
+    }
 
     @Override
     public void reply(WorkerLoop.Reply reply) throws InterruptedException {
         inWork = 0;
-driver.send(Pipe.REPLIES.encode(reply));
+        driver.send(Pipe.REPLIES.encode(reply));
     }
 
     @Override

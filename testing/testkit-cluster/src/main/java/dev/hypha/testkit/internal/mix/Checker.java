@@ -121,9 +121,13 @@ public final class Checker {
         Plan plan = call.plan();
         boolean onBothSides = plan.has(Feature.DETACHED) && plan.has(Feature.RETRIES) && around.any(BROKEN_CONNECTION);
         boolean mayMove = plan.has(Feature.CHECKPOINTS) && around.any(CHANGED_WORKERS);
-// An idempotent run that a drain has cancelled uses no attempt.
-long cutOff = around.any(CUT_OFF) ? call.all(Kind.STOPPED).stream().filter(each -> each.detail().equals("CANCELLED")).count() : 0;
-Set<String> seen = new HashSet<>();
+        // An idempotent run that a drain has cancelled uses no attempt.
+        long cutOff = around.any(CUT_OFF)
+                ? call.all(Kind.STOPPED).stream()
+                        .filter(each -> each.detail().equals("CANCELLED"))
+                        .count()
+                : 0;
+        Set<String> seen = new HashSet<>();
         for (CallEvent start : call.all(Kind.STARTED)) {
             require(
                     seen.add(start.task() + "/" + start.attempt()) || onBothSides,
