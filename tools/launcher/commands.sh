@@ -84,46 +84,50 @@ END_OF_TEXT
 
 usage_node() {
     cat <<'END_OF_TEXT'
-Usage: hypha node [-h] [--insecure] [--certificate=FILE] [--cluster=NAME]
-                  [--config=FILE] [--crl=FILE] [--directory=DIR] [--key=FILE]
-                  [--key-passphrase-file=FILE] [--listen=ENDPOINT]
-                  [--name=NAME] [--policy=FILE] [--trust=FILE]
-                  [--coordination=KEY=VALUE]... [--label=KEY=VALUE]...
-                  [--peer=ENDPOINT]... [--resource=NAME=AMOUNT]...
-                  [--setting=NAME=VALUE]... [COMMAND]
+Usage: hypha node [OPTIONS] [COMMAND]
 Runs a worker for the functions on its class path, or lists and changes the
 nodes of a cluster.
-      --certificate=FILE     The certificate in PEM, followed by intermediate
-                               ones. It contains the name and the cluster.
-      --cluster=NAME         The cluster's name.
+      --listen=ENDPOINT      Where to listen: tcp://127.0.0.1:7101 (port 0
+                               takes any free one) or unix:/path.
+      --peer=ENDPOINT        A node of the cluster; repeat for more. The list
+                               may be the same on all nodes.
+      --class-path=JARS      Jars with your functions, separated as in a Java
+                               class path.
       --config=FILE          Configuration: .yaml, .yml or .properties;
                                docs/configuration.md lists the keys.
-      --coordination=KEY=VALUE
-                             A setting of the section coordination, such as
-                               algorithm=raft; repeat for more.
-      --crl=FILE             Their revocation lists in PEM.
+      --name=NAME            The node's name, unique in the cluster.
+      --cluster=NAME         The cluster's name.
+
+TLS and permissions:
       --directory=DIR        A folder of 'hypha ca issue' or 'hypha cert join',
                                instead of the files below.
-  -h, --help                 Show this help and exit.
-      --insecure             Allow plaintext beyond loopback: anyone who
-                               reaches the port can run any function.
+      --certificate=FILE     The certificate in PEM, followed by intermediate
+                               ones. It contains the name and the cluster.
       --key=FILE             The certificate's private key in PEM.
       --key-passphrase-file=FILE
                              A file whose first line is the passphrase of the
                                key.
-      --label=KEY=VALUE      A label to place calls by; repeat for more.
-      --listen=ENDPOINT      Where to listen: tcp://127.0.0.1:7101 (port 0
-                               takes any free one) or unix:/path.
-      --name=NAME            The node's name, unique in the cluster.
-      --peer=ENDPOINT        A node of the cluster; repeat for more. The list
-                               may be the same on all nodes.
+      --trust=FILE           The certificates of the trusted authorities in PEM.
+      --crl=FILE             The revocation lists of the trusted authorities in
+                               PEM.
       --policy=FILE          The policy in YAML: who may do what on the node.
                                'hypha policy starter' prints a first one.
+      --insecure             Allow plaintext beyond loopback: anyone who
+                               reaches the port can run any function.
+
+Other options:
+      --class-path-first=JARS
+                             Jars that replace Hypha's own libraries.
+      --label=KEY=VALUE      A label to place calls by; repeat for more.
       --resource=NAME=AMOUNT A resource that calls can reserve while they run,
                                such as gpu=2; repeat for more.
       --setting=NAME=VALUE   A setting for the NodeSetups on the class path;
                                repeat for more.
-      --trust=FILE           The certificates of the trusted authorities in PEM.
+      --coordination=KEY=VALUE
+                             A setting of the section coordination, such as
+                               algorithm=raft; repeat for more.
+  -h, --help                 Show this help and exit.
+
 Commands:
   ls, list  Lists the nodes of a running cluster, as one of them sees it.
   drain     Makes a node of a running cluster refuse new calls, finish or hand
@@ -202,7 +206,8 @@ Shows the load of a cluster's nodes and functions, repeatedly until Ctrl-C.
                              hypha).
       --connect-timeout=DURATION
                            How long to look for a node (default: 10s).
-      --crl=FILE           Their revocation lists in PEM.
+      --crl=FILE           The revocation lists of the trusted authorities in
+                             PEM.
       --directory=DIR      A folder of 'hypha ca issue' or 'hypha cert join',
                              instead of the files below (default: that of the
                              environment variable HYPHA_SECURITY_DIRECTORY).
@@ -254,7 +259,8 @@ Queries the state of a cluster, the files of its nodes, or local files.
                              varchar, amount decimal(12,2)'.
       --connect-timeout=DURATION
                            How long to look for a node (default: 10s).
-      --crl=FILE           Their revocation lists in PEM.
+      --crl=FILE           The revocation lists of the trusted authorities in
+                             PEM.
       --directory=DIR      A folder of 'hypha ca issue' or 'hypha cert join',
                              instead of the files below (default: that of the
                              environment variable HYPHA_SECURITY_DIRECTORY).
@@ -323,7 +329,8 @@ Serves a REST API and a web console for a running cluster.
                              hypha).
       --connect-timeout=DURATION
                            How long to look for a node (default: 10s).
-      --crl=FILE           Their revocation lists in PEM.
+      --crl=FILE           The revocation lists of the trusted authorities in
+                             PEM.
       --directory=DIR      A folder of 'hypha ca issue' or 'hypha cert join',
                              instead of the files below (default: that of the
                              environment variable HYPHA_SECURITY_DIRECTORY).
@@ -389,6 +396,7 @@ Commands:
   unsilence  Ends a silence now.
   check      Finds the mistakes in a file for 'hypha console --alerts'. It
                sends nothing.
+  test       Sends a test alert to each receiver of a file. It needs no console.
   replay     Runs the detector over CSV files of times and values, and prints
                the alerts. It needs no cluster.
 

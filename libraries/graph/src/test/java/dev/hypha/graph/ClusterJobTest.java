@@ -111,7 +111,7 @@ class ClusterJobTest {
     }
 
     @Test
-    void workersHaveABacklogUntilTheyHaveComputed() throws InterruptedException, IOException {
+    void onlyTheSlowWorkerHasABacklog() throws InterruptedException, IOException {
         Path slow = Files.createFile(folder.resolve("slow"));
         try (LocalRuntime runtime = LocalRuntime.builder().nodes(3).start()) {
             SubmittedJob job = GraphCluster.submit(
@@ -121,12 +121,13 @@ class ClusterJobTest {
                                     "slow-pagerank",
                                     Map.of("iterations", "9999", "stop-at", "2", "while", slow.toString()))
                             .build());
+            await(job, status -> status.news().progress().superstep() == 1);
             Await.value(
-                    () -> metric(runtime, "backlog"),
-                    all -> all.stream()
-                                    .filter(it -> it.getOrDefault("ranks", 0L) > 0)
-                                    .count()
-                            == 3);
+                    () -> metric(runtime, "backlog").stream()
+                            .map(it -> Long.signum(it.get("ranks")))
+                            .sorted()
+                            .toList(),
+                    List.of(0, 0, 1)::equals);
             job.pause();
             Files.delete(slow);
             await(job, ClusterJobTest::isHalted);

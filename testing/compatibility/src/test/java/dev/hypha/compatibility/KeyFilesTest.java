@@ -81,9 +81,9 @@ class KeyFilesTest {
         property.put(
                 "type",
                 switch (key.kind()) {
-                    case TEXT, PATH, SIZE -> "java.lang.String";
+                    case TEXT, PATH -> "java.lang.String";
                     case FLAG, SWITCH -> "java.lang.Boolean";
-                    case NUMBER -> "java.lang.Long";
+                    case NUMBER, SIZE -> "java.lang.Long";
                     case DURATION -> "java.time.Duration";
                     case LIST -> "java.util.List<java.lang.String>";
                     case MAP -> "java.util.Map<java.lang.String,java.lang.String>";
@@ -93,7 +93,7 @@ class KeyFilesTest {
                     "defaultValue",
                     switch (key.kind()) {
                         case FLAG, SWITCH -> Boolean.valueOf(key.defaultText());
-                        case NUMBER -> Long.valueOf(key.defaultText().replace("_", ""));
+                        case NUMBER, SIZE -> Long.valueOf(key.defaultText().replace("_", ""));
                         default -> key.defaultText();
                     });
         }
