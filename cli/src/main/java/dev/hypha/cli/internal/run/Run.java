@@ -12,6 +12,7 @@ import dev.hypha.console.Tokens;
 import dev.hypha.security.SpiffeId;
 import dev.hypha.spi.internal.BackgroundLoop;
 import dev.hypha.spi.internal.Launcher;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -40,12 +41,12 @@ final class Run extends Launcher {
     }
 
     /// Returns the program's exit code, unless the program exits by itself.
-    int execute(List<String> arguments, boolean withConsole) throws InterruptedException {
+    int execute(List<String> arguments, boolean withConsole) throws IOException, InterruptedException {
         MainMethod main = MainMethod.of(program);
         // A hook, so that System.exit and Ctrl-C end a run in the same way as a return.
         Runtime.getRuntime().addShutdownHook(new Thread(this::end, "hypha-run-end"));
         workers.launch(program);
-        program.classes().install();
+        program.install();
         workers.start(program, summary);
         if (withConsole) {
             serveConsole();

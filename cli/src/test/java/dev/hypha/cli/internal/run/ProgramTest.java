@@ -158,6 +158,21 @@ class ProgramTest {
     }
 
     @Test
+    void aProgramFindsAJdbcDriverFromAThreadWithoutItsClasses() throws Exception {
+        Program program = read(
+                write(
+                        "Query.java",
+                        "void main() throws Exception { Thread.currentThread().setContextClassLoader(null); java.sql.DriverManager.getDriver(\"jdbc:sqlite:\"); }"));
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        try {
+            program.install();
+            assertTrue(MainMethod.of(program).run(List.of()));
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
+    @Test
     void theCacheMakesAFileOnceAndDeletesOnlyItsOwnOldOnes() throws IOException {
         Path old = cache().file("a".repeat(64), "file", Files::createFile);
         assertEquals(old, cache().file("a".repeat(64), "file", _ -> Assertions.fail("it exists")));

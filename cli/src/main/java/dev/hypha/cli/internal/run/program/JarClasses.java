@@ -6,19 +6,24 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.AccessFlag;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /// Reads the classes of a jar without loading them.
 final class JarClasses {
+    private static final int SMALL_BYTES = 200_000;
+
     private JarClasses() {}
 
     /// Their binary names, in order.
@@ -54,6 +59,24 @@ final class JarClasses {
         });
         used.removeAll(own);
         return used;
+    }
+
+    /// Whether a class of the jar names a type of JDBC. A large jar is taken to, as reading it takes too long.
+    static boolean mayUseJdbc(Path jar) throws IOException {
+        if (Files.size(jar) > SMALL_BYTES) {
+            return true;
+        }
+        AtomicBoolean found = new AtomicBoolean();
+        forEach(
+                jar,
+                type -> type.constantPool().forEach(constant -> {
+                    if (constant instanceof Utf8Entry text
+                            && (text.stringValue().contains("/sql/")
+                                    || text.stringValue().contains("jdbc"))) {
+                        found.set(true);
+                    }
+                }));
+        return found.get();
     }
 
     private static void forEach(Path jar, Consumer<ClassModel> action) throws IOException {

@@ -1,6 +1,7 @@
 package dev.hypha.cli.internal.run.program;
 
 import dev.hypha.cli.internal.classpath.FunctionsLoader;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -8,4 +9,13 @@ import java.util.List;
 ///
 /// @param jars its own code, and then its libraries
 /// @param classes loads them in this JVM
-public record Program(List<Path> jars, String mainClass, FunctionsLoader classes) {}
+public record Program(List<Path> jars, String mainClass, FunctionsLoader classes) {
+    /// Makes its classes those of this thread. Registering all JDBC drivers takes a tenth of a small program's start.
+    public void install() throws IOException {
+        if (jars.size() > 1 || JarClasses.mayUseJdbc(jars.getFirst())) {
+            classes.install();
+        } else {
+            Thread.currentThread().setContextClassLoader(classes);
+        }
+    }
+}

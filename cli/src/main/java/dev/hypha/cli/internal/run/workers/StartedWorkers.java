@@ -27,7 +27,7 @@ public final class StartedWorkers implements Workers {
     private final List<Host> hosts;
     private final Map<String, String> settings;
     private final Messages messages;
-    private final RunAuthority authority = new RunAuthority();
+    private final RunAuthority authority;
     private final WorkerList list = new WorkerList();
     private final List<Supervisor> supervisors = new CopyOnWriteArrayList<>();
 
@@ -38,6 +38,8 @@ public final class StartedWorkers implements Workers {
         this.hosts = hosts;
         this.settings = settings;
         this.messages = messages;
+        RunLog.setUp(); // before any other thread logs
+        this.authority = new RunAuthority();
     }
 
     @Override
@@ -50,7 +52,7 @@ public final class StartedWorkers implements Workers {
 
     @Override
     public void start(Program program, RuntimeListener listener) throws InterruptedException {
-        RunLog.setUp();
+
         ClusterRuntime client = newClient(listener);
         prepared.set(client);
         for (Supervisor each : supervisors) {
