@@ -2,6 +2,8 @@ package dev.hypha.bench.peers;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hypha.bench.support.Figures;
+import dev.hypha.bench.support.TempFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -71,5 +73,16 @@ public final class FlinkJob {
                                 new org.apache.flink.core.fs.Path(folder.toUri()), new SimpleStringEncoder<String>())
                         .build());
         var _ = flink.execute();
+    }
+
+    /// The time of a job without input, which is mostly the start and the end of its cluster.
+    public static double emptySeconds() throws Exception {
+        try (TempFolder input = TempFolder.create();
+                TempFolder output = TempFolder.create()) {
+            return Figures.seconds(() -> {
+                FlinkJob job = new FlinkJob(2);
+                job.write(job.read(input.path(), String.class), output.path());
+            });
+        }
     }
 }

@@ -26,7 +26,7 @@ import org.apache.beam.sdk.nexmark.sources.generator.Generator;
 import org.apache.beam.sdk.nexmark.sources.generator.GeneratorConfig;
 
 /// Runs each query on both engines, each in a JVM of its own in which the better of two runs counts. Their results must
-/// be the same.
+/// be the same. Flink's times are without that of an empty job.
 public final class NexmarkSpeed {
     private static final int EVENTS = Size.of(Integer.getInteger("hypha.bench.events", 5_000_000), 50_000);
     private static final long START = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
@@ -170,7 +170,8 @@ public final class NexmarkSpeed {
                         results = ResultFiles.below(output.path());
                     }
                 }
-                BenchJvm.answer(best, results.lines(), results.hash());
+                double start = arguments[0].equals("flink") ? FlinkJob.emptySeconds() : 0;
+                BenchJvm.answer(best - start, results.lines(), results.hash());
             });
         }
     }
