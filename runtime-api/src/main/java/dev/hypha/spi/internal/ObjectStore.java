@@ -5,12 +5,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Buckets, as libraries use them; `storage-s3` provides them. Methods block, repeat requests that have failed for a
 /// passing reason, and then throw an [ObjectStoreException]. Thread safe.
 public interface ObjectStore {
-    /// The most objects that [#list] returns.
+    /// The most objects that a caller keeps of a listing.
     int LISTED_MAX = 1_000_000;
 
     /// Listed in `META-INF/services`.
@@ -27,6 +29,22 @@ public interface ObjectStore {
     /// The bytes of a version.
     record Content(ByteBuffer bytes, String etag) {}
 
+    /// The keys that a listing asks for. Both strings continue the path of the folder.
+    ///
+    /// @param prefix what the keys begin with
+    /// @param after the store may leave out the keys up to this one
+    /// @param isDeep whether keys with a slash behind the prefix are listed, or only their folders
+    record Range(ObjectPath folder, String prefix, String after, boolean isDeep) {}
+
+    /// Receives a listing. Some stores do not sort it.
+    @FunctionalInterface
+    interface Pages {
+        /// Takes one page.
+        ///
+        /// @param folders those that a listing does not enter, because it is not deep
+        void accept(List<StoredObject> objects, List<ObjectPath> folders) throws IOException;
+    }
+
     /// The store of this process.
     static ObjectStore get() throws IOException {
         return Services.load(Provider.class).stream()
@@ -42,13 +60,20 @@ public interface ObjectStore {
     /// Also refuses a store that ignores conditions. It writes and deletes an object below `.hypha`.
     void checkWriting(ObjectPath prefix) throws IOException;
 
-    /// All objects below a prefix, at any depth, in the order of their keys.
-    List<StoredObject> list(ObjectPath prefix) throws IOException;
+    /// Lists some keys, with one page in memory at a time.
+    void list(Range range, Pages pages) throws IOException;
 
-    /// The objects below a path, or else the one that it names.
-    default List<StoredObject> find(ObjectPath path) throws IOException {
-        List<StoredObject> below = list(path);
-        return below.isEmpty() && !path.key().isEmpty() ? stat(path).stream().toList() : below;
+    /// All objects below a prefix, at any depth, in the order of their keys.
+    default List<StoredObject> list(ObjectPath prefix) throws IOException {
+        Map<String, StoredObject> byKey = new TreeMap<>();
+        list(new Range(prefix, "", "", true), (objects, _) -> {
+            objects.forEach(each -> byKey.put(each.path().key(), each));
+            if (byKey.size() > LISTED_MAX) {
+                throw ObjectStoreException.Kind.REFUSED.because(prefix + " has more than " + LISTED_MAX
+                        + " objects; name a longer prefix, or let old objects expire");
+            }
+        });
+        return List.copyOf(byKey.values());
     }
 
     /// The current version of an object.
@@ -92,4 +117,10 @@ public interface ObjectStore {
 
     /// Returns copies of objects on this machine, and downloads those that it lacks.
     ObjectCopies copies(List<StoredObject> objects) throws IOException;
+
+    /// The objects below a path, or else the one that it names.
+    default List<StoredObject> find(ObjectPath path) throws IOException {
+        List<StoredObject> below = list(path);
+        return below.isEmpty() && !path.key().isEmpty() ? stat(path).stream().toList() : below;
+    }
 }

@@ -12,6 +12,8 @@ public final class ObjectStoreException extends IOException {
         UNAVAILABLE("HYP-BUCKET-001"),
         /// Somebody must change a setting, a permission or the bucket.
         REFUSED("HYP-BUCKET-002"),
+        /// The object is listed, but somebody must restore it before it can be read.
+        ARCHIVED("HYP-BUCKET-002"),
         /// The version of the object that was asked for is gone.
         CHANGED("HYP-BUCKET-003");
 

@@ -35,15 +35,20 @@ final class Clients {
 
     private Clients() {}
 
-    /// @throws IllegalArgumentException if a file of the settings is of no use
-    static S3Client of(S3Settings settings) {
+    /// @throws IllegalArgumentException if the file of keys is of no use
+    static AwsCredentialsProvider keys(S3Settings settings) {
+        return settings.path(S3Library.KEYS_FILE)
+                .<AwsCredentialsProvider>map(KeysFile::new)
+                .orElseGet(() -> DefaultCredentialsProvider.builder().build());
+    }
+
+    /// @throws IllegalArgumentException if the file of trusted certificates is of no use
+    static S3Client of(S3Settings settings, AwsCredentialsProvider keys) {
         BackoffStrategy pauses = BackoffStrategy.exponentialDelay(Duration.ofMillis(40), Duration.ofSeconds(1));
         S3ClientBuilder client = S3Client.builder()
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(settings.text(S3Library.REGION)))
-                .credentialsProvider(settings.path(S3Library.KEYS_FILE)
-                        .<AwsCredentialsProvider>map(KeysFile::new)
-                        .orElseGet(() -> DefaultCredentialsProvider.builder().build()))
+                .credentialsProvider(keys)
                 .forcePathStyle(
                         settings.text(S3Library.PATH_STYLE).isEmpty()
                                 ? settings.endpoint().isPresent()
@@ -52,13 +57,14 @@ final class Clients {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                        .maxAttempts(ATTEMPTS)
-                        .circuitBreakerEnabled(false)
-                        .backoffStrategy(pauses)
-                        .retryOnException(
-                                e -> e instanceof S3Exception answer && answer.statusCode() == Failures.CONFLICT)
-                        .build()))
+                .overrideConfiguration(all -> all.addExecutionInterceptor(RequestCounter.OF_PROCESS)
+                        .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(ATTEMPTS)
+                                .circuitBreakerEnabled(false)
+                                .backoffStrategy(pauses)
+                                .retryOnException(e ->
+                                        e instanceof S3Exception answer && answer.statusCode() == Failures.CONFLICT)
+                                .build()))
                 .httpClientBuilder(http(settings));
         settings.endpoint().ifPresent(client::endpointOverride);
         return client.build();

@@ -7,6 +7,7 @@ import dev.hypha.checkpoint.spi.CheckpointStoreProvider;
 import dev.hypha.checkpoint.spi.SealedPiece;
 import dev.hypha.checkpoint.spi.SealedStore;
 import dev.hypha.checkpoint.spi.StoreOptions;
+import dev.hypha.spi.internal.ChargedStore;
 import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.spi.internal.ObjectStoreException;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Stores each piece as the object `PREFIX/SCOPE/=1/NUMBER=PART`. The 1 is the version of this layout; no scope has a
 /// `=`, so a listing finds the pieces of one scope alone. Other objects below the prefix are ignored.
-public final class S3CheckpointStore extends SealedStore {
+public final class S3CheckpointStore extends SealedStore implements ChargedStore {
     private static final String PIECES = "/=1";
     private static final Pattern NAME = Pattern.compile("([\\w./-]+)" + PIECES + "/([0-9]{1,19})=([\\w.-]{1,100})");
 

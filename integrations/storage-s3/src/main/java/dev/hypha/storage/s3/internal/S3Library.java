@@ -2,6 +2,7 @@ package dev.hypha.storage.s3.internal;
 
 import dev.hypha.spi.internal.DeclaredKey;
 import dev.hypha.spi.internal.DeclaredKey.Kind;
+import dev.hypha.spi.internal.DeclaredMetric;
 import dev.hypha.spi.internal.Library;
 import dev.hypha.spi.internal.Section;
 import java.util.List;
@@ -44,6 +45,12 @@ public final class S3Library implements Library {
     static final DeclaredKey CACHE_BYTES =
             new DeclaredKey("s3.cache-bytes", Kind.SIZE, "10000000000", "The most bytes of those copies.");
 
+    static final DeclaredMetric REQUESTS = DeclaredMetric.counter(
+                    "hypha.s3.requests",
+                    "{request}",
+                    "Requests of the node's process to the store of buckets, including repeated ones.")
+            .by("hypha.s3.operation");
+
     /// For [java.util.ServiceLoader].
     public S3Library() {}
 
@@ -71,6 +78,11 @@ public final class S3Library implements Library {
     public Map<String, String> check(Section section) {
         new S3Settings(section.values()).check(section::refuse);
         return section.values();
+    }
+
+    @Override
+    public List<DeclaredMetric> metrics() {
+        return List.of(REQUESTS);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.hypha.storage.s3.internal;
 import dev.hypha.core.NodeService;
 import dev.hypha.core.NodeServices;
 
-/// Each section has a service. This one holds nothing, because the client belongs to the process.
+/// Provides the metric of requests. It holds nothing, because the client belongs to the process.
 public final class S3Service implements NodeService.Provider, NodeService {
     /// For [java.util.ServiceLoader].
     public S3Service() {}
@@ -15,6 +15,7 @@ public final class S3Service implements NodeService.Provider, NodeService {
 
     @Override
     public NodeService start(NodeServices node) {
+        node.metrics().provideEach(S3Library.REQUESTS.name(), RequestCounter.OF_PROCESS::counts);
         return this;
     }
 

@@ -6,37 +6,31 @@ import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.spi.internal.ObjectStoreException;
 import dev.hypha.spi.internal.ObjectStoreException.Kind;
 import dev.hypha.spi.internal.StoredObject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /// Buckets through the AWS SDK.
 public final class S3Store implements ObjectStore {
     /// The metadata by which a repeated conditional write recognizes its own object.
     private static final String WRITER = "hypha-writer";
-
-    /// Sockets have no timeout for writing, so a request gets the timeout once more for so many bytes.
-    private static final int BYTES_PER_TIMEOUT = 16 << 20;
 
     final Failures failures;
     final S3Client client;
@@ -47,8 +41,9 @@ public final class S3Store implements ObjectStore {
     /// Connects to nothing yet.
     public S3Store(S3Settings settings) {
         this.settings = settings;
-        this.failures = new Failures(settings);
-        this.client = Clients.of(settings);
+        AwsCredentialsProvider keys = Clients.keys(settings);
+        this.failures = new Failures(settings, keys);
+        this.client = Clients.of(settings, keys);
         this.cache = new ObjectCache(settings);
     }
 
@@ -86,7 +81,10 @@ public final class S3Store implements ObjectStore {
     @Override
     public void checkWriting(ObjectPath prefix) throws IOException {
         checkReading(prefix); // some stores would create a missing bucket for a write
-        if (!writable.contains(prefix)) {
+        // The folders of days would each cost a probe.
+        if (!writable.contains(prefix)
+                && !writable.contains(
+                        new ObjectPath(prefix.bucket(), prefix.key().replaceFirst("/?day=[^/]*$", "")))) {
             ObjectPath probe = prefix.resolve(".hypha/probe-" + UUID.randomUUID());
             byte[] content = {1};
             boolean obeys = saveIf(probe, Optional.empty(), content)
@@ -104,28 +102,27 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<StoredObject> list(ObjectPath prefix) throws IOException {
-        List<StoredObject> all = send(
-                        "ListBucket",
-                        prefix,
-                        () -> client
-                                .listObjectsV2Paginator(
-                                        it -> it.bucket(prefix.bucket()).prefix(prefix.prefix()))
-                                .contents()
-                                .stream()
-                                .filter(each -> !each.key().endsWith("/"))
-                                .limit(LISTED_MAX + 1L)
-                                .map(each -> new StoredObject(
-                                        new ObjectPath(prefix.bucket(), each.key()), each.size(), bare(each.eTag())))
-                                .toList())
-                .orElseThrow();
-        if (all.size() > LISTED_MAX) {
-            throw Kind.REFUSED.because(prefix + " has more than " + LISTED_MAX
-                    + " objects; name a longer prefix, or let old objects expire");
+    public void list(ObjectStore.Range range, ObjectStore.Pages pages) throws IOException {
+        ObjectPath folder = range.folder();
+        var answers = client.listObjectsV2Paginator(it -> it.bucket(folder.bucket())
+                        .prefix(folder.prefix() + range.prefix())
+                        .startAfter(range.after().isEmpty() ? null : folder.prefix() + range.after())
+                        .delimiter(range.isDeep() ? null : "/")
+                        .encodingType(EncodingType.URL)) // XML cannot carry the control characters that keys may have
+                .iterator();
+        while (answers.hasNext()) {
+            var page = send("ListBucket", folder, answers::next).orElseThrow();
+            pages.accept(
+                    page.contents().stream()
+                            .filter(each -> !each.key().endsWith("/"))
+                            .map(each -> new StoredObject(
+                                    new ObjectPath(folder.bucket(), each.key()), each.size(), bare(each.eTag())))
+                            .toList(),
+                    page.commonPrefixes().stream()
+                            .map(each -> new ObjectPath(
+                                    folder.bucket(), each.prefix().replaceFirst("/\\z", "")))
+                            .toList());
         }
-        Map<String, StoredObject> byKey = new TreeMap<>();
-        all.forEach(each -> byKey.put(each.path().key(), each));
-        return List.copyOf(byKey.values());
     }
 
     private static String bare(String etag) {
@@ -195,27 +192,16 @@ public final class S3Store implements ObjectStore {
         return body.orElseThrow();
     }
 
-    private AwsRequestOverrideConfiguration limits(int bytes) {
-        Duration attempt = settings.timeout().multipliedBy(1 + bytes / BYTES_PER_TIMEOUT);
-        return AwsRequestOverrideConfiguration.builder()
-                .apiCallAttemptTimeout(attempt)
-                .apiCallTimeout(attempt.multipliedBy(3))
-                .build();
-    }
-
-    private static RequestBody body(byte[] bytes, int length) {
-        return RequestBody.fromContentProvider(
-                () -> new ByteArrayInputStream(bytes, 0, length), length, "application/octet-stream");
-    }
-
     @Override
     public void save(ObjectPath path, byte[] content) throws IOException {
         send(
                 "PutObject",
                 path,
                 () -> client.putObject(
-                        it -> it.bucket(path.bucket()).key(path.key()).overrideConfiguration(limits(content.length)),
-                        body(content, content.length)));
+                        it -> it.bucket(path.bucket())
+                                .key(path.key())
+                                .overrideConfiguration(Bodies.options(settings, content, content.length)),
+                        Bodies.of(content, content.length)));
     }
 
     @Override
@@ -229,11 +215,12 @@ public final class S3Store implements ObjectStore {
                                             it.bucket(path.bucket())
                                                     .key(path.key())
                                                     .metadata(Map.of(WRITER, writer))
-                                                    .overrideConfiguration(limits(content.length));
+                                                    .overrideConfiguration(
+                                                            Bodies.options(settings, content, content.length));
                                             etag.ifPresentOrElse(
                                                     known -> it.ifMatch(quoted(known)), () -> it.ifNoneMatch("*"));
                                         },
-                                        body(content, content.length)),
+                                        Bodies.of(content, content.length)),
                                 Failures.MISSING,
                                 Failures.OTHER_VERSION)
                         .isPresent()
@@ -290,8 +277,8 @@ public final class S3Store implements ObjectStore {
                                         .key(path.key())
                                         .uploadId(upload.id())
                                         .partNumber(upload.parts().size() + 1)
-                                        .overrideConfiguration(limits(length)),
-                                body(bytes, length)))
+                                        .overrideConfiguration(Bodies.options(settings, bytes, length)),
+                                Bodies.of(bytes, length)))
                 .orElseThrow()
                 .eTag();
         return new Upload(
