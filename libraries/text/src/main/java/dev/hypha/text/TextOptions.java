@@ -3,6 +3,7 @@ package dev.hypha.text;
 import static dev.hypha.text.internal.Choices.choice;
 
 import dev.hypha.text.internal.Ambiguities;
+import dev.hypha.text.internal.FileOptions;
 import dev.hypha.text.internal.TimePattern;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
@@ -42,6 +43,8 @@ public record TextOptions(
             "rename",
             "time-pattern",
             "unfinished",
+            FileOptions.PRUNE,
+            FileOptions.TABLE_LOG,
             Ambiguities.DECIMAL_BY,
             Ambiguities.PLUS,
             Ambiguities.REPEATED_HEADER);
@@ -63,6 +66,7 @@ public record TextOptions(
             }
         }
         var _ = Ambiguities.of(given);
+        var _ = FileOptions.of(given);
         return new TextOptions(
                 format,
                 List.of(Quotes.DOUBLED, Quotes.BACKSLASH, Quotes.NONE)
