@@ -56,8 +56,7 @@ public sealed class EventStream<T> permits Input {
     /// Gives each event the time at which it is read. After a recovery, an event that is read again gets a new
     /// time.
     public EventStream<T> timedByArrival() {
-        plan.inputOf(step).time(0);
-        plan.inputOf(step).silence(0);
+        plan.inputOf(step).timeByArrival();
         return new EventStream<>(plan, plan.timing(step, Stateless::timedByArrival), type);
     }
 

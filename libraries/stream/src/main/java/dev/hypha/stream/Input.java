@@ -33,7 +33,8 @@ public final class Input<T> extends EventStream<T> {
     }
 
     /// Lets event time advance with the clock as soon as all inputs are silent, also after old events. By default the
-    /// clock first waits for as long as the events were old, because more of them may follow.
+    /// clock first waits for as long as the events were old, because more of them may follow. For a bucket it waits
+    /// at least 25 hours, unless [#leftOutAfter] says how far uploads are apart.
     public Input<T> withClock() {
         rules.takeAllAsCurrent();
         return this;

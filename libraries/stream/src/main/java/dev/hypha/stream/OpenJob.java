@@ -2,8 +2,11 @@ package dev.hypha.stream;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.TaskContext;
+import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointStore;
 import dev.hypha.checkpoint.CheckpointStores;
+import dev.hypha.jobs.internal.StoreSettings;
+import dev.hypha.spi.internal.ObjectStoreException;
 import dev.hypha.stream.internal.cluster.StreamPlan;
 import dev.hypha.stream.internal.plan.Job;
 import java.util.Optional;
@@ -39,8 +42,20 @@ final class OpenJob implements Supplier<Job>, AutoCloseable {
     }
 
     Optional<CheckpointStore> store() {
-        store = store.or(() -> spec.store.map(settings -> CheckpointStores.open(settings.store(), settings.options())));
+        store = store.or(() -> spec.store.map(this::open));
         return store;
+    }
+
+    /// A bucket that has accepted the job and now refuses it probably gets new keys, so the job waits.
+    private CheckpointStore open(StoreSettings settings) {
+        try {
+            return CheckpointStores.open(settings.store(), settings.options());
+        } catch (CheckpointException e) {
+            throw runtime.isPresent() && e.getCause() instanceof ObjectStoreException refusal
+                    ? new CheckpointException(
+                            CheckpointException.Kind.UNAVAILABLE, "the store cannot be opened", refusal)
+                    : e;
+        }
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param rounds the number of rounds since its first start
 /// @param eventTime windows that end by this time are closed; empty before the first event and after the input's end
 /// @param checkpoint the number of the newest checkpoint, or 0
-/// @param checkpointAt when that was taken
+/// @param checkpointAt when that was taken, or last found to have the current state
 /// @param recoveries how often the current driver has replaced the workers
 /// @param steps the steps, each after those that it reads; empty before the first round
 /// @param explanation sentences that say what limits the job and what holds its windows back, the most important first

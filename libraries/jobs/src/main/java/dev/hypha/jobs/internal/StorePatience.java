@@ -3,6 +3,7 @@ package dev.hypha.jobs.internal;
 import dev.hypha.checkpoint.CheckpointException;
 import dev.hypha.checkpoint.CheckpointException.Kind;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -18,6 +19,10 @@ public record StorePatience(Duration limit, Duration pause) {
     /// The limits of workers. After that time they end, and the job restarts, which it does only a limited number
     /// of times.
     public static final StorePatience OF_WORKERS = new StorePatience(Duration.ofMillis(1500), Duration.ofMillis(100));
+
+    /// For jobs that have no end, and so outlast any outage.
+    public static final StorePatience ENDLESS =
+            new StorePatience(ChronoUnit.FOREVER.getDuration(), Duration.ofMillis(100));
 
     private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
 
@@ -61,8 +66,8 @@ public record StorePatience(Duration limit, Duration pause) {
                     throw e;
                 }
                 if (waited.isZero()) {
-                    notes.accept("the store is not available, and is tried again for " + limit.toSeconds() + " s: "
-                            + e.getMessage());
+                    notes.accept("the store is not available, and is tried again"
+                            + (equals(ENDLESS) ? "" : " for " + limit.toSeconds() + " s") + ": " + e.getMessage());
                 }
             }
             Thread.sleep(next);

@@ -9,7 +9,11 @@ import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.StreamExtension;
 import dev.hypha.text.Options;
 import dev.hypha.text.TextFormat;
+import java.io.File;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,12 +55,13 @@ public final class Connectors implements StreamExtension {
             Options options, Function<Path, FileSource<T>> in, List<String> textOptions) {
         String path = options.text("path");
         String pattern = options.text("pattern", "");
-        int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
-        if (path.indexOf('*') >= name && pattern.isEmpty()) {
-            pattern = path.substring(name);
+        int star = path.indexOf('*');
+        if (star >= 0 && pattern.isEmpty()) {
+            int name = Math.max(path.lastIndexOf('/', star), path.lastIndexOf('\\', star)) + 1;
+            pattern = path.substring(name).replace(File.separatorChar, '/');
             path = path.substring(0, name);
-        } else if (path.contains("*")) {
-            options.problem("path", "may have a * only in its last part, and not beside 'pattern', was '" + path + "'");
+        } else if (star >= 0) {
+            options.problem("path", "may have no * beside 'pattern', was '" + path + "'");
         }
         TextFormat text = TextFormat.OPEN;
         for (String key : textOptions) {
@@ -72,7 +77,8 @@ public final class Connectors implements StreamExtension {
                         ? FileSource.inBucket(path, in)
                                 .listedEvery(options.duration("list-every", BucketInput.DEFAULT_PERIOD))
                         : in.apply(Path.of(path)))
-                .format(text);
+                .format(text)
+                .startingAt(options.text("start-at", ""));
         FileSource<?> source = pattern.isEmpty() ? all : all.matching(pattern);
         if (options.value("subfolders").isPresent()) {
             source = source.subfolders(options.flag("subfolders", false));
@@ -87,6 +93,15 @@ public final class Connectors implements StreamExtension {
         String path = options.text("path");
         checkPath(options, path);
         FileSink<?> sink = ObjectPath.is(path) ? FileSink.intoBucket(path) : FileSink.into(Path.of(path));
+        String compression = options.text("compression", "none");
+        if (compression.matches("(?i)gz(ip)?")) {
+            sink = sink.gzipped();
+        } else if (!compression.equalsIgnoreCase("none")) {
+            options.problem("compression", "must be gzip or none, was '" + compression + "'");
+        }
+        if (options.value("by-day").isPresent()) {
+            sink = sink.byDay(options.text("by-day"), zone(options));
+        }
         return switch (format(options, List.of(JSON, "csv", "text"))) {
             case "csv" -> options.flag("escape-formulas", true) ? sink.asCsv() : sink.asCsvForPrograms();
             case "text" -> sink.asText();
@@ -101,6 +116,16 @@ public final class Connectors implements StreamExtension {
             options.problem("quotes", "is doubled or none, was '" + quotes + "'");
         }
         return quotes.isEmpty() ? source : source.quotes(quotes.equalsIgnoreCase("doubled"));
+    }
+
+    private static ZoneId zone(Options options) {
+        String name = options.text("time-zone", "UTC");
+        try {
+            return ZoneId.of(name);
+        } catch (DateTimeException e) {
+            options.problem("time-zone", "must be a zone such as Europe/Berlin, was '" + name + "'");
+            return ZoneOffset.UTC;
+        }
     }
 
     private static Source<?> socketSource(Options options) {

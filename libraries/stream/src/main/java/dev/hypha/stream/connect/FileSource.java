@@ -50,7 +50,7 @@ public final class FileSource<T> implements Source<T> {
     /// @param in makes the source of a folder
     static <T> FileSource<T> inBucket(String text, Function<Path, FileSource<T>> in) {
         ObjectPath path = Buckets.parse(text);
-        FileSource<T> files = in.apply(Buckets.standIn(path)).subfolders(true);
+        FileSource<T> files = in.apply(Buckets.standIn(path));
         return new FileSource<>(
                 files.settings, files.formats, Optional.of(new BucketInput(path, BucketInput.DEFAULT_PERIOD)));
     }
@@ -62,15 +62,25 @@ public final class FileSource<T> implements Source<T> {
     }
 
     /// Reads only the files whose names match a glob, such as `*.jsonl`. By default all are read, except names that
-    /// begin with `.` or `_`, or end with `.tmp`, `.part` or `~`.
+    /// begin with `.` or `_`, or end with `.tmp`, `.part`, `~` or the like. A glob with a slash, such as
+    /// `day=*/*.jsonl`, matches the paths below the folder, whatever [#subfolders] says.
     public FileSource<T> matching(String pattern) {
         return new FileSource<>(settings.matching(pattern), formats, bucket);
     }
 
     /// Sets whether the files of all subfolders are read, or of none. By default only those of folders that are named
-    /// like `day=2026-03-01` are.
+    /// like `day=2026-03-01` are, and in a bucket all.
     public FileSource<T> subfolders(boolean all) {
         return new FileSource<>(settings.withSubfolders(all), formats, bucket);
+    }
+
+    /// Leaves out the files whose paths below the folder sort before a string, such as `day=2026-03-01` or `2026/03`.
+    public FileSource<T> startingAt(String path) {
+        if (path.startsWith("/") || path.contains("://")) {
+            throw new IllegalArgumentException(
+                    "the start must be a path below that of the source, such as day=2026-03-01, was '" + path + "'");
+        }
+        return new FileSource<>(settings.startingAt(path), formats, bucket);
     }
 
     /// Sets whether a file such as `a (1).csv` or `a.csv.bak` has events of its own although it repeats `a.csv`. By

@@ -40,4 +40,9 @@ final class JsonDecoder<T> implements LineDecoder<T> {
             return false;
         }
     }
+
+    @Override
+    public boolean isJson() {
+        return true;
+    }
 }

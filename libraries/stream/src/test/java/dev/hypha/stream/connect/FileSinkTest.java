@@ -32,11 +32,15 @@ class FileSinkTest extends TransactionalSinkContract {
 
     @Override
     protected List<View> visible() throws InterruptedException {
+        return read(JsonLines.<View>in(folder).matching("*.jsonl"));
+    }
+
+    static List<View> read(FileSource<View> source) throws InterruptedException {
         Queue<View> views = new ConcurrentLinkedQueue<>();
         Sink<View> collect = _ -> results -> results.forEach(views::add);
         try (RunningStream job = StreamJob.of(
                         (in, out) -> in.events("in", View.class).to(out.sink("out", collect)))
-                .source("in", JsonLines.in(folder).matching("*.jsonl").once())
+                .source("in", source.once())
                 .workers(2)
                 .start()) {
             job.join();

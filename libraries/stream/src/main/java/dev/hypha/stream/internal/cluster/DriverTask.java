@@ -68,7 +68,11 @@ public final class DriverTask {
     private StreamPlan.Ending drive(Supplier<Job> opener, Function<String, Call<?>> work, DriverMetrics metrics)
             throws InterruptedException {
         try {
-            Job job = StorePatience.OF_DRIVERS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, this::note);
+            Job job = StorePatience.ENDLESS.get(opener::get, () -> master.order() == DriverOrder.CANCEL, line -> {
+                note(line);
+                progress = () -> StreamProgress.of(
+                        StreamProgress.Phase.STARTING, "The driver is opening the checkpoint store: " + line + ".");
+            });
             Driver driver = new Driver(
                     job,
                     new ClusterWorkerGroup(task, master, plan.staffing(), work),

@@ -57,4 +57,18 @@ record Barrier(Round round, List<Report> reports) {
                 .flatMap(report -> report.inputs().stream())
                 .anyMatch(input -> input.supply() == Source.Supply.MORE);
     }
+
+    /// Numbers of which one changes with each event, fired window or timer, and published result.
+    List<Long> activity() {
+        return Stream.concat(
+                        Stream.of(waiting()),
+                        reports.stream()
+                                .flatMap(report -> report.steps().stream())
+                                .flatMap(step -> Stream.of(
+                                        step.totals().in(),
+                                        step.totals().out(),
+                                        step.totals().aside(),
+                                        step.nextDue())))
+                .toList();
+    }
 }

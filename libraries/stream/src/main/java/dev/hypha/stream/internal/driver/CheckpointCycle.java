@@ -1,5 +1,7 @@
 package dev.hypha.stream.internal.driver;
 
+import dev.hypha.checkpoint.CheckpointException;
+import dev.hypha.jobs.internal.StorePatience;
 import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Archive;
@@ -9,6 +11,7 @@ import dev.hypha.stream.internal.worker.ExecutionFailure;
 import dev.hypha.stream.internal.worker.Report;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Makes the checkpoints of one execution, one at a time: a round ends with it, the workers store their shares while
 /// further rounds run, and then its manifest is committed in the background.
 final class CheckpointCycle {
+    private static final long RETRY_MILLIS = 1000;
+
     private record Taken(Barrier barrier, Checkpoint.Moment moment, Map<Integer, Checkpoint.Share> shares) {}
 
     private final Job job;
@@ -30,6 +35,8 @@ final class CheckpointCycle {
     private long committed;
     private @Nullable Taken taken;
     private @Nullable FutureTask<Checkpoint> commit;
+    private Optional<String> trouble = Optional.empty();
+    private long failedAt;
 
     CheckpointCycle(Job job, Resumption.Point point, Executor background) {
         this.job = job;
@@ -40,7 +47,7 @@ final class CheckpointCycle {
     }
 
     boolean isIdle() {
-        return taken == null && commit == null;
+        return taken == null;
     }
 
     boolean isCommitting() {
@@ -59,25 +66,37 @@ final class CheckpointCycle {
         if (barrier.round().checkpoint() > 0) {
             taken = new Taken(barrier, clock.moment(barrier.round()), new TreeMap<>());
         }
-        if (taken != null) {
-            collect(taken, barrier.reports());
+        if (taken != null && commit == null) {
+            collect(taken, barrier);
         }
         if (commit != null && commit.isDone()) {
-            if (commit.state() == Future.State.FAILED) {
+            if (commit.state() != Future.State.FAILED) {
+                last = commit.resultNow();
+                committed = last.number();
+                taken = null;
+                trouble = Optional.empty();
+            } else if (commit.exceptionNow() instanceof CheckpointException e && StorePatience.isLoss(e)) {
+                trouble = Optional.of(String.valueOf(e.getMessage()));
+                failedAt = barrier.round().now();
+            } else {
                 throw ExecutionFailure.of("the commit of a checkpoint", commit.exceptionNow());
             }
-            last = commit.resultNow();
-            committed = last.number();
             commit = null;
         }
     }
 
-    private void collect(Taken current, List<Report> reports) {
+    /// Why the commit is being repeated.
+    Optional<String> trouble() {
+        return trouble;
+    }
+
+    private void collect(Taken current, Barrier barrier) {
+        List<Report> reports = barrier.reports();
         IntStream.range(0, reports.size())
                 .forEach(worker -> reports.get(worker).stored().ifPresent(share -> current.shares.put(worker, share)));
-        if (current.shares.size() == reports.size()) {
+        if (current.shares.size() == reports.size()
+                && (trouble.isEmpty() || Math.abs(barrier.round().now() - failedAt) >= RETRY_MILLIS)) {
             Checkpoint previous = last;
-            taken = null;
             commit = new FutureTask<>(() -> commit(current, previous));
             background.execute(commit);
         }

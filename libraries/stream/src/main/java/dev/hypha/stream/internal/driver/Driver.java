@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
 /// progress.
 public final class Driver {
     /// The job fails after this many losses in a row. An execution that commits a checkpoint, or runs rounds for a
-    /// minute, starts the count again.
+    /// minute, starts the count again. Outages of the checkpoint store do not count.
     public static final int LOSSES_MAX = 20;
 
     private static final Duration STEADY = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration STORE_RETRY = Duration.ofSeconds(3);
     private static final int RETRY_DOUBLINGS = 6;
 
     /// What a driver runs on.
@@ -205,8 +206,10 @@ public final class Driver {
 
     /// A stop waits longer for a checkpoint that is being stored than for a sink or a step that blocks.
     private boolean isStopOverdue(Execution current) {
+        boolean isStoring =
+                !current.checkpoints.isIdle() && current.storeTrouble().isEmpty();
         boolean isStuck = running != null && now() - running.now() > STOP_TIMEOUT.toMillis();
-        return now() - orderedAt > STOP_TIMEOUT.toMillis() * (isStuck || current.checkpoints.isIdle() ? 1 : 10);
+        return now() - orderedAt > STOP_TIMEOUT.toMillis() * (isStuck || !isStoring ? 1 : 10);
     }
 
     private static Phase stoppingPhase(Execution current, DriverOrder wanted) {
@@ -227,6 +230,10 @@ public final class Driver {
             case DAMAGED -> resumption.damaged(ended.point.base(), failure.getMessage());
             case OVERTAKEN -> resumption.overtaken(ended.point, failure.getMessage());
             case LOST -> {}
+        }
+        if (failure.isOfStore()) {
+            monitor.lost(failure.getMessage());
+            return STORE_RETRY;
         }
         boolean wasSteady = ended.checkpoints.committed() > ended.point.committed()
                 || ended.last().round().now() - ended.begun > STEADY.toMillis();

@@ -7,6 +7,7 @@ import dev.hypha.stream.internal.worker.Report;
 import dev.hypha.stream.internal.worker.Round;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /// Decides the rounds of one [WorkerGroup], from its launch to its loss.
@@ -30,6 +31,12 @@ final class Execution {
 
     /// The last round that may have changed the state.
     private long changed;
+
+    /// The [Barrier#activity] of the last round that has ended with a checkpoint.
+    private List<Long> storedActivity = List.of();
+
+    /// When a checkpoint was last skipped, because nothing had changed.
+    private long skippedAt = Long.MIN_VALUE;
 
     Execution(Job job, Resumption.Point point, Executor background, long now) {
         this.job = job;
@@ -80,6 +87,15 @@ final class Execution {
         int millis = reads ? (int) Math.clamp(BARRIERS_PER_ROUND * barrierMillis, READ_MILLIS_MIN, READ_MILLIS_MAX) : 0;
         long number = last.round().number() + 1;
         changed = fires ? number : changed;
+        if (job.skipsIdleCheckpoints()
+                && hasIntervalPassed(now)
+                && checkpoints.isIdle()
+                && !hasBackgroundWork()
+                && !last.isUnfinished()
+                && last.activity().equals(storedActivity)) {
+            checkpointAt = now;
+            skippedAt = now;
+        }
         // A new checkpoint would hide that a sink is ahead of the restored one, so none is made until that is checked.
         boolean takes = job.store().isPresent()
                 && checkpoints.isIdle()
@@ -104,10 +120,29 @@ final class Execution {
         if (isStopping) {
             return !isStored() || (last.waiting() == 0 && !isSettled());
         }
-        // The distance counts in both directions, because the clock may be set back.
         return isCheckpointWanted
-                || Math.abs(now - checkpointAt) >= job.interval().toMillis()
+                || hasIntervalPassed(now)
                 || last.reports().stream().anyMatch(Report::wantsCheckpoint);
+    }
+
+    /// The distance counts in both directions, because the clock may be set back.
+    private boolean hasIntervalPassed(long now) {
+        return Math.abs(now - checkpointAt) >= job.interval().toMillis();
+    }
+
+    /// When the last checkpoint was known to have the current state.
+    long storedAt() {
+        return Math.max(skippedAt, checkpoints.last().moment().now());
+    }
+
+    /// Why the store does not take the current checkpoint.
+    Optional<String> storeTrouble() {
+        return checkpoints
+                .trouble()
+                .or(() -> last.outputs()
+                        .filter(output -> output.step() == Report.CHECKPOINT_STORE)
+                        .map(Report.OfOutput::trouble)
+                        .findFirst());
     }
 
     void observe(Barrier barrier, long now) {
@@ -116,6 +151,9 @@ final class Execution {
             clock.observe(barrier);
         }
         checkpoints.observe(barrier, clock);
+        if (barrier.round().checkpoint() > 0) {
+            storedActivity = barrier.activity();
+        }
         // The rounds after the end do not fire, so it must be remembered.
         isExhausted |= clock.hasEnded() && hasFired();
         double worked = (double) barrier.reports().stream()

@@ -162,9 +162,12 @@ record Explainer(Plan plan, Observation earlier, Observation seen) {
         } else if (seen.holder().isPresent()) {
             return seen.holder().map(holder -> holder(holder, due));
         } else if (waitsAfterOldEvents(step)) {
-            return Optional.of(
-                    "all inputs are silent, and their last events were old, so more may follow; the clock waits for another "
-                            + span(seen.clockWait()) + ", unless the program calls withClock");
+            return Optional.of("all inputs are silent, and "
+                    + (EventClock.waitsForUploads(plan)
+                            ? "the next upload may have events of this time"
+                            : "their last events were old, so more may follow")
+                    + "; the clock waits for another " + span(seen.clockWait())
+                    + ", unless the program calls withClock");
         }
         return Optional.of(
                 plan.inputs().stream().allMatch(InputRules::followsClock)

@@ -26,6 +26,7 @@ final class Monitor {
     private static final long SPAN_MILLIS = 2000;
 
     private static final long WARNING_MILLIS = 60_000;
+    private static final String REQUEST_ID = "request [\\w-]+";
 
     private record Recent(Observation oldest, Observation middle, Observation newest) {}
 
@@ -38,6 +39,8 @@ final class Monitor {
     private volatile @Nullable Recent recent;
     private volatile Phase phase = Phase.STARTING;
     private volatile String obstacle = "";
+    private volatile Optional<String> storeTrouble = Optional.empty();
+    private volatile long storedAt;
     private boolean isNewExecution;
     private boolean hasWarnedOfClock;
     private Measurements measurements = Measurements.NONE;
@@ -67,7 +70,8 @@ final class Monitor {
     }
 
     void waits(String reason) {
-        if (!reason.equals(obstacle)) {
+        // Each refusal of a bucket has another id.
+        if (!reason.replaceAll(REQUEST_ID, "").equals(obstacle.replaceAll(REQUEST_ID, ""))) {
             log.accept("waits, because " + reason);
         }
         obstacle = reason;
@@ -88,6 +92,7 @@ final class Monitor {
         recoveries.incrementAndGet();
         measurements.lost();
         phase = Phase.RECOVERING;
+        storeTrouble = Optional.empty();
         obstacle = "its workers were lost: " + reason;
         log.accept("recovers: " + reason);
     }
@@ -95,6 +100,14 @@ final class Monitor {
     void observe(Execution execution, long now) {
         Recent before = isNewExecution ? null : recent;
         isNewExecution = false;
+        storedAt = execution.storedAt();
+        Optional<String> trouble = execution
+                .storeTrouble()
+                .map(why -> "The job waits, because the checkpoint store is not available: " + why + ".");
+        if (storeTrouble.isEmpty()) {
+            trouble.ifPresent(warnings);
+        }
+        storeTrouble = trouble;
         Map<Integer, Long> full = new HashMap<>(before == null ? Map.of() : before.newest.fullMillis());
         if (before != null) {
             before.newest
@@ -157,6 +170,7 @@ final class Monitor {
         Observation newest = seen.newest;
         Observation earlier = current == Phase.RUNNING ? seen.oldest : newest;
         Explainer explainer = new Explainer(job.plan(), earlier, newest);
+        storeTrouble.ifPresent(sentences::add);
         if (current == Phase.RUNNING) {
             sentences.addAll(explainer.ofRunning(now));
         }
@@ -168,9 +182,7 @@ final class Monitor {
                 newest.barrier().round().number(),
                 instant(newest.eventTime()),
                 checkpoint.number(),
-                checkpoint.number() == 0
-                        ? Optional.empty()
-                        : instant(checkpoint.moment().now()),
+                checkpoint.number() == 0 ? Optional.empty() : instant(storedAt),
                 recoveries.get(),
                 job.plan().steps().stream()
                         .map(step -> progress(

@@ -2,62 +2,62 @@ package dev.hypha.stream.internal.files;
 
 import dev.hypha.spi.internal.ObjectStore;
 import dev.hypha.spi.internal.StoredObject;
-import dev.hypha.stream.internal.files.ObjectMark.Stage;
+import dev.hypha.stream.spi.Emitter;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One worker's share of the objects of a source. Only the first worker lists them, and mails each its share.
+/// One worker's share of the objects of a source.
+///
+/// Only the first worker lists them, and mails each its share, part by part. In the round after the last part, all
+/// workers tell each other which objects have gone. Only then are the new ones read, as some may be those under new
+/// keys.
 public final class BucketReader<T> implements Source.Reader<T> {
     /// The kind of the sources whose positions are [ObjectMark]s.
     public static final String SOURCE_KIND = "objects";
 
-    private static final int OPEN_MAX = 16;
-    private static final int RECENT_MAX = 512;
-    private static final int GONE_MAX = 100_000;
-    private static final int GONE_HOURS_MAX = 7 * 24;
+    /// A worker looks for the new keys of so many objects that have gone at once.
+    private static final int MOVED_MAX = 50_000;
 
-    /// An object gets no further lines, so not even a program that waits for silent files waits longer for it.
-    private static final Duration HOLD_MAX = Duration.ofSeconds(30);
+    /// Holds event time back for the objects that are not open.
+    private record Unread<T>(String id, String name, long time) implements Source.Partition<T>, TimedPartition {
+        @Override
+        public Supply read(Emitter<T> out) {
+            return Supply.UNAVAILABLE;
+        }
 
-    private record Recent<T>(Placeholder<T> partition, long sinceNanos) {}
+        @Override
+        public long reach(long known) {
+            return time;
+        }
+    }
 
     private final BucketInput input;
     private final ObjectDecoder.Shared shared;
     private final Source.Context<T> context;
-    private final Supplier<FileFormat<T>> newFormat;
-    private final ExecutorService threads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("stream-object-", 0).factory());
+    private final ObjectMarks marks = new ObjectMarks();
+    private final OpenObjects<T> objects;
+    private final MovedObjects moved;
 
-    /// A format serves one thread at a time, and takes long to make.
-    private final Deque<FileFormat<T>> freeFormats = new ArrayDeque<>();
+    /// The objects that the current listing has brought.
+    private final Deque<WaitingObject> arrivals = new ArrayDeque<>();
 
-    // By the hashes of their keys.
-    private final Map<Long, ObjectMark> marks = new HashMap<>();
-    private final SequencedMap<Long, StoredObject> waiting = new LinkedHashMap<>();
-    private final Map<Long, ObjectCursor<T>> open = new LinkedHashMap<>();
-    private final SequencedMap<Long, Recent<T>> recent = new LinkedHashMap<>();
+    /// The keys of objects that have gone, until the other workers are told.
+    private final Set<Long> gone = new HashSet<>();
 
     private @Nullable BucketListing listing;
 
@@ -65,6 +65,7 @@ public final class BucketReader<T> implements Source.Reader<T> {
     private boolean hasMail;
 
     private boolean hasListed;
+    private boolean awaitsGone;
 
     public BucketReader(
             BucketInput input,
@@ -76,125 +77,141 @@ public final class BucketReader<T> implements Source.Reader<T> {
         this.input = input;
         this.shared =
                 new ObjectDecoder.Shared(ObjectStore.get(), settings, new Warnings(log, System::currentTimeMillis));
-        this.newFormat = newFormat;
         this.context = context;
-        context.positions().stream()
-                .flatMap(each -> ObjectMark.read(each).stream())
-                .filter(each -> context.owns(each.key()))
-                .forEach(each -> keep(each, "an object of " + input.path()));
+        this.moved = new MovedObjects(shared.warnings());
+        ExecutorService threads = Executors.newCachedThreadPool(
+                Thread.ofPlatform().daemon().name("stream-object-", 0).factory());
+        this.objects = new OpenObjects<>(
+                input.path(),
+                new ObjectCursor.Pool<>(shared, threads, newFormat, new ConcurrentLinkedQueue<>()),
+                marks,
+                context.silence());
+        String name = "an object of " + input.path();
+        context.positions()
+                .forEach(position -> ObjectMark.read(position, mark -> {
+                    if (context.owns(mark.key())) {
+                        objects.keep(mark, name, System.nanoTime());
+                    }
+                }));
     }
 
-    /// What this worker sends to each in a round; nothing if there is no news.
+    /// Lets a backlog be read in the order of its events. Called before each round, if the input has times.
+    ///
+    /// @param reached the time that the slowest partition of the job has reached
+    public void orderByTime(long reached) {
+        objects.orderByTime(reached);
+    }
+
+    /// What this worker sends to each in a round.
     public List<byte[]> send() {
         hasMail = true;
-        return listing == null ? List.of() : listing.take();
+        return mail();
     }
 
-    /// Takes this worker's share of a listing.
-    public void receive(byte[] share) {
-        Set<Long> missing = new HashSet<>(marks.keySet());
-        for (StoredObject object : BucketListing.read(share)) {
-            long key = ObjectMark.keyOf(object);
-            missing.remove(key);
-            ObjectMark mark = marks.computeIfPresent(key, (_, known) -> known.goneSince(0));
-            if (object.size() > 0 && !open.containsKey(key) && (mark == null || !mark.isRead() || !mark.isOf(object))) {
-                waiting.put(key, object);
-            }
-        }
-        age(missing);
-        hasListed = true;
-    }
-
-    /// An object that comes back soon is not read again, so a listing that misses some does no harm.
-    private void age(Set<Long> missing) {
-        long hour = TimeUnit.MILLISECONDS.toHours(System.currentTimeMillis());
-        for (long key : missing) {
-            ObjectMark mark = Objects.requireNonNull(marks.get(key));
-            if (mark.goneSince() == 0) {
-                marks.put(key, mark.goneSince(hour));
-                if (!mark.isRead() && !hasListed) {
-                    shared.warnings()
-                            .warn("an object of " + input.path() + " was removed; any lines after byte " + mark.offset()
-                                    + " were not read");
-                }
-            }
-        }
-        List<ObjectMark> gone = marks.values().stream()
-                .filter(each -> each.goneSince() > 0)
-                .sorted(Comparator.comparingLong(each -> -each.goneSince()))
+    private List<byte[]> mail() {
+        BucketListing.Part part = listing == null || awaitsGone ? BucketListing.Part.NONE : listing.take();
+        List<ObjectMark> closed = gone.stream()
+                .filter(key -> !objects.isOpen(key))
+                .flatMap(key -> marks.get(key).stream())
                 .toList();
-        for (int place = 0; place < gone.size(); place++) {
-            long hours = hour - gone.get(place).goneSince();
-            if (hours > GONE_HOURS_MAX || (place >= GONE_MAX && hours > 1)) {
-                marks.remove(gone.get(place).key());
+        gone.removeIf(key -> !objects.isOpen(key));
+        return IntStream.range(0, context.workers())
+                .mapToObj(worker -> new BucketMail(
+                                part.shares().getOrDefault(worker, List.of()), part.isLast(), closed, !gone.isEmpty())
+                        .bytes(input.path().bucket()))
+                .toList();
+    }
+
+    /// Takes what all workers have sent to this one in a round.
+    public void receive(List<byte[]> sent) {
+        List<BucketMail> all = sent.stream()
+                .filter(each -> each.length > 0)
+                .map(BucketMail::read)
+                .toList();
+        all.forEach(each -> each.gone().forEach(moved::add));
+        if (awaitsGone && all.stream().noneMatch(BucketMail::hasMoreGone)) {
+            awaitsGone = false;
+            while (!arrivals.isEmpty()) {
+                admit(arrivals.remove());
+            }
+            moved.nextListing();
+        }
+        for (BucketMail mail : all) {
+            mail.objects().stream()
+                    .filter(marks::take)
+                    .forEach(each -> arrivals.add(WaitingObject.of(input.path(), each)));
+            if (mail.endsListing()) {
+                endListing();
             }
         }
+    }
+
+    private void admit(WaitingObject arrival) {
+        if (!moved.isEmpty()) {
+            StoredObject object = arrival.object(input.path());
+            Optional<ObjectMark> earlier = marks.get(ObjectMark.keyOf(object.path()))
+                    .filter(own -> !own.isBegun())
+                    .flatMap(_ -> moved.markOf(object));
+            earlier.ifPresent(marks::put);
+            if (earlier.isPresent() && earlier.get().isRead()) {
+                marks.release(earlier.get().key());
+                return;
+            }
+        }
+        objects.backlog.add(arrival);
+    }
+
+    private void endListing() {
+        long hour = TimeUnit.MILLISECONDS.toHours(System.currentTimeMillis());
+        marks.age(hour, mark -> {
+            // A recovery may have come between the loss of the old key and the arrival of the new one.
+            boolean isNews = mark.goneSince() == 0 || (!hasListed && mark.goneSince() >= hour - 1);
+            if (isNews
+                    && (mark.isBegun() || objects.isOpen(mark.key()))
+                    && shared.settings().knowsCopies()
+                    && gone.size() < MOVED_MAX) {
+                gone.add(mark.key());
+            }
+            if (mark.goneSince() == 0 && !mark.isRead() && !hasListed) {
+                shared.warnings()
+                        .warn("an object of " + input.path() + " was removed; any lines after byte " + mark.offset()
+                                + " were not read");
+            }
+        });
+        if (gone.size() == MOVED_MAX && !arrivals.isEmpty()) {
+            shared.warnings()
+                    .warn("over " + MOVED_MAX + " objects of " + input.path()
+                            + " have gone at once; if they were moved within it, some are read again");
+        }
+        hasListed = true;
+        awaitsGone = true;
     }
 
     @Override
     public List<Source.Partition<T>> partitions() {
         if (listing == null && (context.worker() == 0 || !hasMail)) {
-            listing = new BucketListing(shared, input, context.workers());
+            listing = new BucketListing(
+                    shared, input, context.workers(), new ObjectTwins(shared, hasMail || context.workers() == 1));
         }
-        if (listing != null && !hasMail) {
-            listing.take().stream().skip(context.worker()).findFirst().ifPresent(this::receive);
+        if (!hasMail) {
+            receive(List.of(mail().get(context.worker())));
         }
-        rotate();
-        List<Source.Partition<T>> all = new ArrayList<>();
-        delay().ifPresent(why -> all.add(
-                new Placeholder<>("waiting " + context.worker(), input.path() + " (" + why + ")", Supply.UNAVAILABLE)));
-        all.addAll(open.values());
-        recent.values().forEach(each -> all.add(each.partition));
+        List<Source.Partition<T>> all = objects.rotate();
+        long time = listingDelay().isPresent() ? Long.MIN_VALUE : objects.backlog.time();
+        delay().ifPresent(why ->
+                all.addFirst(new Unread<>("unread " + context.worker(), input.path() + " (" + why + ")", time)));
         return all;
     }
 
-    /// Replaces objects that have been read by those that wait.
-    private void rotate() {
-        for (ObjectCursor<T> cursor : List.copyOf(open.values())) {
-            if (cursor.hasEnded()) {
-                open.remove(cursor.mark().key());
-                freeFormats.push(cursor.format);
-                keep(cursor.mark(), cursor.name());
-            }
-        }
-        Duration hold = Collections.min(List.of(context.silence(), HOLD_MAX));
-        while (!recent.isEmpty()
-                && (recent.size() > RECENT_MAX
-                        || Duration.ofNanos(System.nanoTime()
-                                                - recent.firstEntry().getValue().sinceNanos)
-                                        .compareTo(hold)
-                                > 0)) {
-            marks.computeIfPresent(recent.pollFirstEntry().getKey(), (_, mark) -> mark.with(Stage.DONE));
-        }
-        while (open.size() < OPEN_MAX && !waiting.isEmpty()) {
-            var next = waiting.pollFirstEntry();
-            recent.remove(next.getKey());
-            open.put(
-                    next.getKey(),
-                    new ObjectCursor<>(
-                            shared,
-                            freeFormats.isEmpty() ? newFormat.get() : freeFormats.pop(),
-                            next.getValue(),
-                            marks.getOrDefault(next.getKey(), ObjectMark.atStart(next.getValue())),
-                            threads));
-        }
-    }
-
-    private void keep(ObjectMark mark, String name) {
-        marks.put(mark.key(), mark);
-        if (mark.stage() == Stage.RECENT && shared.settings().follows()) {
-            recent.put(
-                    mark.key(), new Recent<>(new Placeholder<>(mark.id(), name, Supply.CAUGHT_UP), System.nanoTime()));
-        }
+    private Optional<String> listingDelay() {
+        return Optional.ofNullable(listing)
+                .flatMap(BucketListing::trouble)
+                .or(() -> Optional.of("it is being listed")
+                        .filter(_ -> !hasListed || (awaitsGone && !arrivals.isEmpty())));
     }
 
     private Optional<String> delay() {
-        if (listing != null && listing.trouble().isPresent()) {
-            return listing.trouble();
-        } else if (!hasListed) {
-            return Optional.of("it is being listed");
-        }
-        return Optional.of(waiting.size() + " objects wait for their turn").filter(_ -> !waiting.isEmpty());
+        return listingDelay().or(objects.backlog::delay);
     }
 
     @Override
@@ -204,13 +221,13 @@ public final class BucketReader<T> implements Source.Reader<T> {
 
     @Override
     public byte[] position() {
-        open.forEach((key, cursor) -> marks.put(key, cursor.mark()));
-        return ObjectMark.write(marks.values());
+        objects.updateMarks();
+        return marks.position();
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        objects.close();
         if (listing != null) {
             listing.close();
         }

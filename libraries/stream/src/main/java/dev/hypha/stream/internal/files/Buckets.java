@@ -12,6 +12,8 @@ public final class Buckets {
     /// No real path begins so.
     private static final Path STAND_INS = Path.of("/.hypha-buckets").toAbsolutePath();
 
+    private static final ScopedValue<Boolean> IS_ACCEPTED = ScopedValue.newInstance();
+
     private Buckets() {}
 
     /// A check that needs the store.
@@ -28,10 +30,18 @@ public final class Buckets {
         }
     }
 
-    /// Refuses what can never work. Workers check their job at each recovery, so it must outlast a store that is down.
+    /// Refuses what cannot work with today's settings, but not a store that is down.
     public static void check(Check check) {
+        ObjectStore store;
         try {
-            check.run(ObjectStore.get());
+            store = ObjectStore.get();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        try {
+            if (!IS_ACCEPTED.orElse(false)) {
+                check.run(store);
+            }
         } catch (IOException e) {
             if (e instanceof ObjectStoreException known && known.kind() == ObjectStoreException.Kind.REFUSED) {
                 throw new IllegalArgumentException(known.getMessage(), e);
@@ -39,10 +49,21 @@ public final class Buckets {
         }
     }
 
+    /// Runs the checks of a job. They also precede each recovery, where a refusal of the store would end it for good.
+    ///
+    /// @param isAccepted whether the job has passed them at its submission, so that the store is not asked
+    public static void checking(boolean isAccepted, Runnable checks) {
+        ScopedValue.where(IS_ACCEPTED, isAccepted).run(checks);
+    }
+
     /// A path that is never opened. With it, the rules for files find a job that would read its own results.
     public static Path standIn(ObjectPath path) {
         return STAND_INS.resolve(
                 ObjectPath.localNames(path.bucket() + (path.key().isEmpty() ? "" : "/" + path.key())));
+    }
+
+    static boolean isStandIn(Path path) {
+        return path.startsWith(STAND_INS);
     }
 
     /// Lets a message name buckets instead of their stand-ins.

@@ -27,12 +27,12 @@ public final class CsvEncoder {
     static final String EXTENSION = ".csv";
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^\\s|\\s$");
 
-    private record Cell(String name, JavaType type, Function<Object, Optional<?>> value) {}
+    record Cell(String name, JavaType type, Function<Object, Optional<?>> value) {}
 
     private CsvEncoder() {}
 
     public static <T> LineEncoder<T> of(DataType<T> type, boolean escapesFormulas) {
-        List<Cell> cells = cells(new Cell("", Json.MAPPER.constructType(type.type()), Optional::of), List.of());
+        List<Cell> cells = cells(type);
         String header = cells.stream()
                 .map(cell -> cell.name.isEmpty() ? "value" : cell.name)
                 .collect(Collectors.joining(",", "", "\n"));
@@ -46,6 +46,10 @@ public final class CsvEncoder {
             // Readers pass over a row that has only separators.
             return (row.length() < cells.size() ? "\"\"" + row : row).getBytes(UTF_8);
         });
+    }
+
+    static List<Cell> cells(DataType<?> type) {
+        return cells(new Cell("", Json.MAPPER.constructType(type.type()), Optional::of), List.of());
     }
 
     private static List<Cell> cells(Cell whole, List<JavaType> around) {

@@ -4,23 +4,23 @@ import dev.hypha.stream.EventFormat;
 import dev.hypha.stream.StreamDefaults;
 import dev.hypha.text.RowFields;
 import dev.hypha.text.TextFormat;
-import dev.hypha.text.internal.UnfinishedFiles;
+import dev.hypha.text.internal.FileChoice;
+import dev.hypha.text.internal.PathPattern;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.IntStream;
 
 /// What a user has said about a source of files.
 ///
 /// @param path a file or a folder
-/// @param pattern a glob for the names in the folder
+/// @param pattern a glob for the names in the folder, or for the paths below it if it has a slash
 /// @param follows whether the source waits for more lines and files
 /// @param subfolders whether they are read; by default only those named like `day=2026-03-01` are
 /// @param readsCopies whether a file that is named after another one and repeats it is read too; by default not
 /// @param isTable whether reading a line again does no harm
+/// @param startAt the paths below the folder that sort before this one are left out
 public record FileSettings(
         Path path,
         Optional<String> pattern,
@@ -29,7 +29,8 @@ public record FileSettings(
         EventFormat values,
         Optional<Boolean> subfolders,
         Optional<Boolean> readsCopies,
-        boolean isTable) {
+        boolean isTable,
+        String startAt) {
 
     public FileSettings {
         pattern.ifPresent(FileSettings::glob);
@@ -49,31 +50,33 @@ public record FileSettings(
                 EventFormat.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                "");
     }
 
     public FileSettings matching(String glob) {
-        return new FileSettings(path, Optional.of(glob), follows, text, values, subfolders, readsCopies, isTable);
+        return new FileSettings(
+                path, Optional.of(glob), follows, text, values, subfolders, readsCopies, isTable, startAt);
     }
 
     public FileSettings once() {
-        return new FileSettings(path, pattern, false, text, values, subfolders, readsCopies, isTable);
+        return new FileSettings(path, pattern, false, text, values, subfolders, readsCopies, isTable, startAt);
     }
 
     public FileSettings with(TextFormat other) {
-        return new FileSettings(path, pattern, follows, other, values, subfolders, readsCopies, isTable);
+        return new FileSettings(path, pattern, follows, other, values, subfolders, readsCopies, isTable, startAt);
     }
 
     public FileSettings with(EventFormat other) {
-        return new FileSettings(path, pattern, follows, text, other, subfolders, readsCopies, isTable);
+        return new FileSettings(path, pattern, follows, text, other, subfolders, readsCopies, isTable, startAt);
     }
 
     public FileSettings withSubfolders(boolean all) {
-        return new FileSettings(path, pattern, follows, text, values, Optional.of(all), readsCopies, isTable);
+        return new FileSettings(path, pattern, follows, text, values, Optional.of(all), readsCopies, isTable, startAt);
     }
 
     public FileSettings withCopies(boolean reads) {
-        return new FileSettings(path, pattern, follows, text, values, subfolders, Optional.of(reads), isTable);
+        return new FileSettings(path, pattern, follows, text, values, subfolders, Optional.of(reads), isTable, startAt);
     }
 
     /// Fills in what the user has left open.
@@ -84,12 +87,11 @@ public record FileSettings(
     }
 
     public FileSettings asTable() {
-        return new FileSettings(path, pattern, follows, text, values, subfolders, readsCopies, true);
+        return new FileSettings(path, pattern, follows, text, values, subfolders, readsCopies, true, startAt);
     }
 
-    /// Whether the files of a subfolder are read.
-    boolean enters(String folder) {
-        return !UnfinishedFiles.has(folder) && subfolders.orElse(folder.indexOf('=') > 0);
+    public FileSettings startingAt(String first) {
+        return new FileSettings(path, pattern, follows, text, values, subfolders, readsCopies, isTable, first);
     }
 
     /// Whether a file is among those that are read.
@@ -98,9 +100,7 @@ public record FileSettings(
         Path real = real(file);
         return real.startsWith(folder)
                 && !real.equals(folder)
-                && IntStream.range(folder.getNameCount(), real.getNameCount() - 1)
-                        .allMatch(at -> enters(real.getName(at).toString()))
-                && names().matches(file.getFileName());
+                && choice().covers(folder.relativize(real).toString().replace(File.separatorChar, '/'));
     }
 
     /// Resolves the links in the part of a path that exists.
@@ -114,23 +114,39 @@ public record FileSettings(
         }
     }
 
-    /// Which names in the folder are read.
-    PathMatcher names() {
-        return pattern.map(FileSettings::glob).orElse(name -> !UnfinishedFiles.has(name.toString()));
+    /// Which files are read.
+    FileChoice choice() {
+        FileChoice.Folders folders = subfolders
+                .map(all -> all ? FileChoice.Folders.ALL : FileChoice.Folders.NONE)
+                .orElse(Buckets.isStandIn(path) ? FileChoice.Folders.ALL : FileChoice.Folders.PARTITIONS);
+        Optional<PathPattern> glob = pattern.map(FileSettings::glob);
+        return new FileChoice(
+                glob,
+                glob.filter(PathPattern::hasFolders).isPresent() ? FileChoice.Folders.BY_PATTERN : folders,
+                startAt,
+                true);
     }
 
-    private static PathMatcher glob(String pattern) {
-        String rule = "the pattern must match names within one folder, as *.jsonl does, was '"
+    /// Whether the user has said which subfolders are read.
+    boolean namesFolders() {
+        return subfolders.isPresent() || pattern.orElse("").contains("/");
+    }
+
+    private static PathPattern glob(String pattern) {
+        String rule = "the pattern must match names or paths within the folder, as *.jsonl and day=*/*.jsonl do, was '"
                 + RowFields.shown(pattern) + "'";
-        if (pattern.isBlank() || pattern.contains("/")) {
+        if (pattern.isBlank() || (pattern.contains("/") && ("/" + pattern + "/").matches("(?s).*/\\.{0,2}/.*"))) {
             throw new IllegalArgumentException(rule);
         }
         try {
-            PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-            return name -> glob.matches(name)
-                    && (pattern.startsWith(".") || !name.toString().startsWith("."));
+            return new PathPattern(pattern);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(rule, e);
         }
+    }
+
+    /// Whether content that appears under a second name is meant to be read once.
+    boolean knowsCopies() {
+        return !isTable && !readsCopies.orElse(false);
     }
 }

@@ -27,7 +27,7 @@ public final class FileTransactions<T> implements TransactionalSink.Transactions
 
     /// The name of a draft or marker. It has the extension, because a job may resume with another format.
     private record CommitName(long number, String writer, String extension) {
-        private static final Pattern NAME = Pattern.compile("([0-9]{1,18})_([0-9a-f-]+)(\\.[a-z]+)\\.[a-z]+");
+        private static final Pattern NAME = Pattern.compile("([0-9]{1,18})_([0-9a-f-]+)(\\.[a-z.]+)\\.[a-z]+");
 
         static Stream<CommitName> among(List<String> names, String kind) {
             return names.stream()

@@ -3,8 +3,8 @@ package dev.hypha.stream.internal.files;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.spi.Source;
 import dev.hypha.stream.spi.Source.Supply;
+import dev.hypha.text.internal.FileChoice;
 import java.io.IOException;
-import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
     private static final int FILES_PER_MILLI = 10;
 
     private final FileSettings settings;
-    private final PathMatcher names;
+    private final FileChoice choice;
     private final Source.Context<T> context;
     private final LongSupplier millis;
     private final FileTracker<T> tracker;
@@ -70,12 +70,12 @@ public final class FolderReader<T> implements Source.Reader<T> {
             Consumer<String> log)
             throws IOException {
         this.settings = settings;
-        this.names = settings.names();
+        this.choice = settings.choice();
         this.context = context;
         this.millis = millis;
         warnings = new Warnings(log, millis);
         tracker = new FileTracker<>(settings, format, context, warnings, millis.getAsLong());
-        listing = new Listing(settings, names);
+        listing = new Listing(settings, choice);
         if (!settings.follows() && !listing.exists()) {
             throw new StreamException(
                     StreamException.Kind.INPUT,
@@ -83,11 +83,15 @@ public final class FolderReader<T> implements Source.Reader<T> {
                             + "; correct the path, which every worker must see");
         }
         if (context.worker() == 0
-                && settings.subfolders().isEmpty()
+                && !settings.namesFolders()
+                && settings.startAt().isEmpty()
                 && listing.files().values().stream().noneMatch(FileStat::isWanted)) {
             listing.unreadFolder()
                     .ifPresent(folder -> warnings.warn(settings.path() + " has no files to read, but folders such as "
                             + folder.getFileName() + "; set the option 'subfolders' to read them"));
+        }
+        if (context.worker() == 0) {
+            warnings.warnOf(listing.logs());
         }
         takeListing();
     }
@@ -101,7 +105,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
         }
         boolean isDue = isScanDue();
         if (isDue) {
-            listing = new Listing(settings, names);
+            listing = new Listing(settings, choice);
             takeListing();
         }
         boolean knowsCopies = isDue || !settings.follows() || listing.isCurrent();
@@ -133,10 +137,7 @@ public final class FolderReader<T> implements Source.Reader<T> {
 
     /// Beside files of its own, a folder such as `state=done` is often no part of the input.
     private void warnOfSubfolder() {
-        if (hasNamedSubfolder
-                || context.worker() != 0
-                || settings.subfolders().isPresent()
-                || !listing.hasSubfolders()) {
+        if (hasNamedSubfolder || context.worker() != 0 || settings.namesFolders() || !listing.hasSubfolders()) {
             return;
         }
         Map<Boolean, List<String>> files = listing.files().values().stream()

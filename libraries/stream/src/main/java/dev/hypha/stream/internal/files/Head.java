@@ -79,6 +79,9 @@ record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decode
         return format.body(whole, isAll).flatMap(body -> {
             int first = skip(lines, bytes, top, body.skipped());
             int end = lines.end(bytes, first, to);
+            if (end == to && lines.isUtf8() && body.decoder().isJson()) {
+                end = JoinedJson.rowEnd(bytes, first, to);
+            }
             return first < to && (end < to || isAll || body.decoder().isWhole(lines.lenient(bytes, first, end)))
                     ? Optional.of(new Head<>(hashOf(bytes, end), first, end, lines, body.decoder(), Optional.empty()))
                     : Optional.empty();
@@ -109,13 +112,18 @@ record Head<T>(long hash, int start, int end, Lines lines, LineDecoder<T> decode
         return hashOf(bytes, bytes.length) == hash;
     }
 
+    /// Whether a row may follow the `}` of another.
+    boolean joinsRows() {
+        return lines.isUtf8() && decoder.isJson();
+    }
+
     /// Where the row at a position ends, or `to` if it has no line end.
     ///
     /// @param isAll whether no more bytes will be offered, so that an open quote stays open
     int rowEnd(byte[] bytes, int from, int to, boolean isAll) {
         Optional<Separator> separator = decoder.separator();
         if (separator.isEmpty()) {
-            return lines.end(bytes, from, to);
+            return joinsRows() ? JoinedJson.rowEnd(bytes, from, to) : lines.end(bytes, from, to);
         }
         return lines.rowEnd(bytes, from, to, separator.get().sign(), isAll);
     }

@@ -47,6 +47,11 @@ public interface LineDecoder<T> {
         return false;
     }
 
+    /// Whether rows are JSON, whose objects need no line end between them.
+    default boolean isJson() {
+        return false;
+    }
+
     /// The separator of fields, if they may have line ends in quotes.
     default Optional<Separator> separator() {
         return Optional.empty();

@@ -2,11 +2,13 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
 import java.util.function.Function;
+import java.util.zip.GZIPOutputStream;
 
 /// How results become lines of UTF-8.
 ///
@@ -14,6 +16,7 @@ import java.util.function.Function;
 /// @param header what each file begins with, including its line end
 public record LineEncoder<T>(String extension, String header, Piece<T> piece) {
     private static final int CHUNK = 1 << 16;
+    private static final String GZIP = ".gz";
 
     /// Writes the next results as whole lines, until there are no more or the lines have about a size.
     @FunctionalInterface
@@ -53,9 +56,22 @@ public record LineEncoder<T>(String extension, String header, Piece<T> piece) {
         }
     }
 
-    /// Writes the header, and then results.
+    /// The same lines in files that are compressed.
+    public LineEncoder<T> gzipped() {
+        return new LineEncoder<>(extension + GZIP, header, piece);
+    }
+
+    /// Writes the header, and then results. It leaves the stream open.
     void writeFile(Iterable<T> results, OutputStream out) throws IOException {
-        out.write(header.getBytes(UTF_8));
-        write(results, out);
+        OutputStream kept = new BufferedOutputStream(out) {
+            @Override
+            public void close() throws IOException {
+                flush();
+            }
+        };
+        try (OutputStream file = extension.endsWith(GZIP) ? new GZIPOutputStream(kept, CHUNK) : kept) {
+            file.write(header.getBytes(UTF_8));
+            write(results, file);
+        }
     }
 }

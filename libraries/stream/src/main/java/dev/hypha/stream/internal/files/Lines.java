@@ -57,9 +57,9 @@ public final class Lines {
         return isPair ? at + width : at;
     }
 
-    /// Where the line after a line's end begins, or `to`.
+    /// Where the row after a row's end begins, or `to`.
     int after(byte[] bytes, int end, int to) {
-        return begin(bytes, Math.min(to, end + width), to);
+        return end + width <= to && !isEnd(unit(bytes, end)) ? end : begin(bytes, Math.min(to, end + width), to);
     }
 
     /// The position of the next CR or LF, or `to`.

@@ -1,5 +1,7 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.text.internal.FileChoice;
+import dev.hypha.text.internal.TableLogs;
 import dev.hypha.text.internal.UnfinishedFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Listing {
     private static final Pattern ARCHIVE = Pattern.compile("(?is).*\\.(zip|xz|bz2|zst|lz4|7z)");
 
-    private final FileSettings settings;
-    private final PathMatcher names;
+    private final FileChoice choice;
+    private final TableLogs logs;
     private final boolean isFolder;
     private final boolean hasCreationTimes;
     private final Map<Object, FileStat> files = new HashMap<>();
@@ -41,9 +42,9 @@ final class Listing {
     private @Nullable Set<Integer> presentNames;
     private @Nullable Set<Integer> presentInodes;
 
-    Listing(FileSettings settings, PathMatcher names) throws IOException {
-        this.settings = settings;
-        this.names = names;
+    Listing(FileSettings settings, FileChoice choice) throws IOException {
+        this.choice = choice;
+        this.logs = new TableLogs(settings.path().toAbsolutePath().toString());
         Path path = settings.path();
         isFolder = Files.isDirectory(path);
         exists = isFolder;
@@ -93,7 +94,7 @@ final class Listing {
                                 entry,
                                 prefix + entry.getFileName(),
                                 hasCreationTimes,
-                                isFolder && names.matches(entry.getFileName()))
+                                isFolder && choice.takes(prefix + entry.getFileName()))
                         .ifPresentOrElse(
                                 file -> files.merge(file.key(), file, (one, other) -> one.isWanted() ? one : other),
                                 () -> others.add(entry));
@@ -103,8 +104,11 @@ final class Listing {
         }
         for (Path other : others) {
             String name = other.getFileName().toString();
+            if (isFolder) {
+                logs.noticeFolder(prefix + name);
+            }
             if (isFolder && !UnfinishedFiles.has(name) && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
-                if (settings.enters(name)) {
+                if (choice.enters(prefix + name)) {
                     listUnlessGone(other, prefix + name + "/");
                 } else {
                     unreadFolder = Optional.of(other);
@@ -119,6 +123,10 @@ final class Listing {
         } catch (NoSuchFileException e) {
             // Its parent's stamp has changed, so this listing is not current.
         }
+    }
+
+    TableLogs logs() {
+        return logs;
     }
 
     /// Whether the source's path does.

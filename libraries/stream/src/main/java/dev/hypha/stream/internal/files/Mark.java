@@ -37,6 +37,7 @@ record Mark(int group, long offset, int check, boolean isInLongLine, boolean isL
         byte[] before = file.before(offset);
         boolean isInLine = offset > head.start()
                 && before.length >= lines.width
+                && !(head.joinsRows() && before[before.length - 1] == '}')
                 && lines.end(before, before.length - lines.width, before.length) == before.length;
         return new Mark(
                 groupOf(head.hash()),

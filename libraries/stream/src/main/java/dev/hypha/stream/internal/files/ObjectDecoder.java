@@ -26,6 +26,7 @@ final class ObjectDecoder<T> {
     private final BlockingQueue<Rows<T>> out;
     private StoredObject object;
     private ObjectMark mark;
+    private volatile boolean isStopped;
 
     ObjectDecoder(
             Shared shared, FileFormat<T> format, StoredObject object, ObjectMark mark, BlockingQueue<Rows<T>> out) {
@@ -36,20 +37,29 @@ final class ObjectDecoder<T> {
         this.out = out;
     }
 
-    /// Reads to the end. After an [IOException] it can be called again.
+    /// Makes [#read] return after at most one more batch of rows.
+    void stop() {
+        isStopped = true;
+    }
+
+    /// Reads to the end.
     ///
+    /// @param startsSmall whether the first batches have few rows, because it may be stopped after them
     /// @return false if the object has gone
-    boolean read() throws IOException, InterruptedException {
+    boolean read(boolean startsSmall) throws IOException, InterruptedException {
         while (true) {
             try (ObjectText text = new ObjectText(shared.store, object);
                     ObjectText forLineNumbers = new ObjectText(shared.store, object)) {
-                read(text, forLineNumbers);
+                read(text, forLineNumbers, startsSmall);
                 return true;
             } catch (TextException e) {
                 refuse(e.problem() + ". Nothing after byte " + mark.offset() + " of its text is read", new byte[0]);
                 return true;
             } catch (ObjectStoreException e) {
-                if (e.kind() != ObjectStoreException.Kind.CHANGED) {
+                if (e.kind() == ObjectStoreException.Kind.ARCHIVED) {
+                    refuse(e.getMessage(), new byte[0]);
+                    return true;
+                } else if (e.kind() != ObjectStoreException.Kind.CHANGED) {
                     throw e;
                 }
                 Optional<StoredObject> now = shared.store.stat(object.path());
@@ -65,7 +75,8 @@ final class ObjectDecoder<T> {
         }
     }
 
-    private void read(ObjectText text, ObjectText forLineNumbers) throws IOException, InterruptedException {
+    private void read(ObjectText text, ObjectText forLineNumbers, boolean startsSmall)
+            throws IOException, InterruptedException {
         Optional<Head<T>> top = Head.of(text, shared.settings.once(), format);
         if (top.isEmpty() || (mark.isRead() && mark.isOf(object))) {
             out.put(new Rows<>(List.of(), List.of(), finished()));
@@ -79,7 +90,7 @@ final class ObjectDecoder<T> {
         mark = mark.isOf(object) && mark.offset() > 0 ? mark : start(text, head);
         LineCounter counter = new LineCounter();
         RowsAbove<T> above = new RowsAbove<>(head, mark.offset());
-        for (int length = 1 << 16; !mark.isRead(); ) {
+        for (int length = startsSmall ? 256 : 1 << 16; !mark.isRead() && !isStopped; ) {
             long until = mark.offset() + length;
             Chunk<T> chunk = new Chunk<>(text, head, mark.offset(), until, until);
             int from = (int) (mark.offset() - chunk.base);
@@ -97,7 +108,9 @@ final class ObjectDecoder<T> {
                             shared.warnings,
                             (bytes, begin, end) -> above.recall(forLineNumbers, bytes, begin, end)));
             rows.read(isLast ? ChunkRows.Rest.NONE : ChunkRows.Rest.MORE);
-            length = rows.nextLength(Math.min(2 * length, 2 * Lines.LENGTH_MAX));
+            length = startsSmall && length < 1 << 14
+                    ? 2 * length
+                    : rows.nextLength(Math.min(2 * length, 2 * Lines.LENGTH_MAX));
             mark = mark.at(
                     chunk.base + rows.at,
                     Checksum.extended(mark.sum(), chunk.bytes, from, rows.at),

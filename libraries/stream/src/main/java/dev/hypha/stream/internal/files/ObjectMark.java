@@ -2,14 +2,15 @@ package dev.hypha.stream.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.spi.internal.StoredObject;
 import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.ByteReader;
 import dev.hypha.stream.internal.data.ByteWriter;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// How far an object has been read. Keys and ETags are hashed, because each checkpoint has the marks of all objects.
 ///
@@ -30,11 +31,11 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
     }
 
     static ObjectMark atStart(StoredObject object) {
-        return new ObjectMark(keyOf(object), hashOf(object.etag()), 0, 0, Stage.READING, 0);
+        return new ObjectMark(keyOf(object.path()), hashOf(object.etag()), 0, 0, Stage.READING, 0);
     }
 
-    static long keyOf(StoredObject object) {
-        return hashOf(object.path().toString());
+    static long keyOf(ObjectPath path) {
+        return hashOf(path.toString());
     }
 
     private static long hashOf(String text) {
@@ -48,6 +49,15 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
 
     boolean isRead() {
         return stage == Stage.RECENT || stage == Stage.DONE;
+    }
+
+    boolean isBegun() {
+        return offset > 0 || isRead();
+    }
+
+    /// The mark of the same content under another key.
+    ObjectMark movedTo(long otherKey) {
+        return new ObjectMark(otherKey, version, offset, sum, isRead() ? Stage.DONE : stage, 0);
     }
 
     /// The id of its partition.
@@ -67,7 +77,7 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
         return new ObjectMark(key, version, offset, sum, stage, hour);
     }
 
-    static byte[] write(Collection<ObjectMark> marks) {
+    static byte[] write(Stream<ObjectMark> marks) {
         ByteWriter out = new ByteWriter().octet(FORMAT);
         marks.forEach(each -> out.sortable(each.key)
                 .sortable(each.version)
@@ -78,7 +88,7 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
         return out.take();
     }
 
-    static List<ObjectMark> read(byte[] position) {
+    static void read(byte[] position, Consumer<ObjectMark> receiver) {
         ByteReader in = new ByteReader(position);
         int format = in.octet();
         if (format != FORMAT) {
@@ -86,9 +96,9 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
                     StreamException.Kind.STATE,
                     "the positions of objects have the format " + format + "; resume with the release that wrote them");
         }
-        List<ObjectMark> marks = new ArrayList<>();
+
         while (in.hasMore()) {
-            marks.add(new ObjectMark(
+            receiver.accept(new ObjectMark(
                     in.sortable(),
                     in.sortable(),
                     in.number(),
@@ -96,6 +106,5 @@ record ObjectMark(long key, long version, long offset, long sum, Stage stage, lo
                     STORED.get(in.octet()),
                     in.number()));
         }
-        return marks;
     }
 }

@@ -65,7 +65,7 @@ public final class ObjectTransactions<T> implements TransactionalSink.Transactio
             }
         }
         // No draft with this number can be committed any more. Those of killed writers would stay for ever.
-        for (Upload each : store.uploads(prefix.resolve(name))) {
+        for (Upload each : results.iterator().hasNext() ? store.uploads(prefix.resolve(name)) : List.<Upload>of()) {
             if (!each.id().equals(last.marker.upload)) {
                 store.abort(each);
             }

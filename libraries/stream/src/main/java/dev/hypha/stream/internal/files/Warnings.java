@@ -1,5 +1,7 @@
 package dev.hypha.stream.internal.files;
 
+import dev.hypha.text.internal.TableLogs;
+import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -22,7 +24,15 @@ final class Warnings {
         count = now == minute ? count + 1 : 1;
         minute = now;
         if (count <= EACH_MINUTE) {
-            log.accept(count < EACH_MINUTE ? sentence : sentence + " (further warnings of this minute are left out)");
+            String line = sentence.replaceAll("\\p{Cc}", "?");
+            log.accept(count < EACH_MINUTE ? line : line + " (further warnings of this minute are left out)");
         }
+    }
+
+    /// The files of such tables are Parquet, at which a stream ends anyway, so any lines are not the table's.
+    void warnOf(TableLogs logs) throws IOException {
+        logs.find()
+                .forEach(each -> warn(
+                        each + "; export its rows as JSON Lines or CSV, or leave it out with the option 'pattern'"));
     }
 }

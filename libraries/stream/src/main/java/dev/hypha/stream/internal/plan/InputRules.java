@@ -6,8 +6,10 @@ import java.time.Duration;
 public final class InputRules {
     private final Step step;
     private boolean isTimed;
+    private boolean isByArrival;
     private long disorder;
     private long silence = Duration.ofSeconds(30).toMillis();
+    private boolean hasOwnSilence;
     private boolean followsClock = true;
     private boolean takesAllAsCurrent;
     private boolean hasRealClock = true;
@@ -29,6 +31,17 @@ public final class InputRules {
         disorder = allowedDisorder;
     }
 
+    public void timeByArrival() {
+        time(0);
+        silence(0);
+        isByArrival = true;
+    }
+
+    /// Whether its events carry their times.
+    public boolean hasOwnTimes() {
+        return isTimed && !isByArrival;
+    }
+
     public boolean isTimed() {
         return isTimed;
     }
@@ -39,10 +52,16 @@ public final class InputRules {
 
     public void silence(long millis) {
         silence = millis;
+        hasOwnSilence = true;
     }
 
     public long silence() {
         return silence;
+    }
+
+    /// Whether the program has said how long a pause of this input may be.
+    public boolean knowsPauses() {
+        return hasOwnSilence || takesAllAsCurrent;
     }
 
     public void stopClock() {

@@ -2,6 +2,7 @@ package dev.hypha.stream.internal.plan;
 
 import dev.hypha.DistributedRuntime;
 import dev.hypha.checkpoint.CheckpointStore;
+import dev.hypha.spi.internal.ChargedStore;
 import dev.hypha.stream.Delivery;
 import dev.hypha.stream.spi.StateStore;
 import java.time.Duration;
@@ -42,5 +43,10 @@ public record Job(
 
     public boolean isExactlyOnce() {
         return delivery == Delivery.EXACTLY_ONCE;
+    }
+
+    /// Whether no checkpoint is made while nothing changes.
+    public boolean skipsIdleCheckpoints() {
+        return store.filter(ChargedStore.class::isInstance).isPresent();
     }
 }

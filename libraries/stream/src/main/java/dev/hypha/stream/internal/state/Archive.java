@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The checkpoints of one job, or one savepoint, in a store.
@@ -86,7 +87,7 @@ public record Archive(CheckpointStore store, String scope) {
     /// @return false if another driver has committed this number or a later one
     public boolean commit(Checkpoint checkpoint, Checkpoint previous) {
         // The number may also be free because it was used and deleted long ago.
-        if (!create(checkpoint) || numbers().getFirst() != checkpoint.number()) {
+        if (!(create(checkpoint) || has(checkpoint)) || numbers().getFirst() != checkpoint.number()) {
             return false;
         }
         // The previous checkpoint stays, for the case that this one is damaged.
@@ -99,6 +100,12 @@ public record Archive(CheckpointStore store, String scope) {
                 .filter(key -> key.number() <= checkpoint.number() && !needed.contains(key))
                 .toList());
         return true;
+    }
+
+    /// Whether an earlier attempt has created this very manifest. Those of other drivers name other chunks.
+    private boolean has(Checkpoint checkpoint) {
+        return store.load(new CheckpointKey(scope, checkpoint.number(), MANIFEST))
+                .equals(Optional.of(UTF_8.encode(Json.write(checkpoint))));
     }
 
     private boolean create(Checkpoint checkpoint) {

@@ -7,6 +7,7 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Packs blocks of bytes into the chunks of a checkpoint. A block is never divided, so each chunk can be read alone.
 public final class ChunkWriter {
@@ -16,6 +17,7 @@ public final class ChunkWriter {
     private final Archive archive;
     private final long number;
     private final String prefix;
+    private final Consumer<Runnable> attempts;
     private final List<byte[]> blocks = new ArrayList<>();
     private final List<Chunk> written = new ArrayList<>();
     private int bytes;
@@ -24,7 +26,9 @@ public final class ChunkWriter {
     /// Begins one worker's share.
     ///
     /// @param prefix unique among all workers that the job ever has
-    public ChunkWriter(Archive archive, long number, String prefix) {
+    /// @param attempts performs each write, and may repeat it
+    public ChunkWriter(Archive archive, long number, String prefix, Consumer<Runnable> attempts) {
+        this.attempts = attempts;
         this.archive = archive;
         this.number = number;
         this.prefix = prefix;
@@ -46,7 +50,8 @@ public final class ChunkWriter {
                 ByteBuffer content =
                         arena == null ? ByteBuffer.allocate(bytes) : CheckpointCatalog.newChunk(arena, bytes);
                 blocks.forEach(content::put);
-                archive.store().save(archive.key(chunk), content.flip());
+                attempts.accept(() -> archive.store()
+                        .save(archive.key(chunk), content.duplicate().flip()));
             }
             written.add(chunk);
         }

@@ -68,6 +68,11 @@ public final class ExecutionFailure extends RuntimeException {
                 .orElse("");
     }
 
+    /// Whether the checkpoint store was not available. Released nodes would not know a further [Cause].
+    public boolean isOfStore() {
+        return getMessage().contains(CheckpointException.Kind.UNAVAILABLE.code());
+    }
+
     public Cause why() {
         return why;
     }

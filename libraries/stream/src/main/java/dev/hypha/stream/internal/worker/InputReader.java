@@ -7,7 +7,9 @@ import dev.hypha.stream.StreamException;
 import dev.hypha.stream.internal.data.ColumnArrays;
 import dev.hypha.stream.internal.data.Erasure;
 import dev.hypha.stream.internal.files.BucketReader;
+import dev.hypha.stream.internal.files.TimedPartition;
 import dev.hypha.stream.internal.plan.InputRules;
+import dev.hypha.stream.internal.plan.Job;
 import dev.hypha.stream.internal.plan.Step;
 import dev.hypha.stream.internal.state.Checkpoint.Latest;
 import dev.hypha.stream.internal.worker.StoredPositions.Position;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +52,13 @@ final class InputReader implements Emitter<Object>, Closeable {
         PartitionState(Source.Partition<Object> partition) {
             this.partition = partition;
             this.latest = restored.getOrDefault(partition.id(), new Latest(Long.MIN_VALUE, roundState.round.now()));
+            takeKnownTime();
+        }
+
+        private void takeKnownTime() {
+            if (partition instanceof TimedPartition timed) {
+                latest = new Latest(timed.reach(latest.time()), latest.seenAt());
+            }
         }
 
         void read() {
@@ -61,6 +71,7 @@ final class InputReader implements Emitter<Object>, Closeable {
                 latest = latest.max(new Latest(roundState.observed, roundState.round.now()));
                 newest = newest.max(latest);
             }
+            takeKnownTime();
             isLeftOut = supply == Supply.CAUGHT_UP && roundState.round.now() - latest.seenAt() >= rules.silence();
         }
 
@@ -98,6 +109,11 @@ final class InputReader implements Emitter<Object>, Closeable {
     private @Nullable ColumnArrays<Object> columns;
     private Latest newest = Latest.NONE;
     private boolean isComplete;
+
+    // The position of the last checkpoint, when the current one was last compared with it, and the outcome.
+    private int storedHash;
+    private long comparedAt = Long.MAX_VALUE;
+    private boolean hasMoved;
 
     /// Opens the reader.
     ///
@@ -141,6 +157,10 @@ final class InputReader implements Emitter<Object>, Closeable {
 
     /// Begins a round. Each partition without a known backlog is read, so that its silence is always current.
     void begin() {
+        if (rules.hasOwnTimes()) {
+            long time = roundState.round.eventTime();
+            bucket().ifPresent(objects -> objects.orderByTime(Math.max(time, time + rules.disorder())));
+        }
         runner.perform(this::list);
         backlog.clear();
         for (PartitionState state : partitions.values()) {
@@ -190,7 +210,22 @@ final class InputReader implements Emitter<Object>, Closeable {
     byte[] position() {
         Map<String, Latest> times = new HashMap<>(restored);
         partitions.forEach((id, state) -> times.put(id, state.latest));
-        return new Position(reader.position(), times, Optional.of(runner.defaults())).bytes();
+        byte[] position = reader.position();
+        storedHash = Arrays.hashCode(position);
+        comparedAt = roundState.round.now();
+        hasMoved = false;
+        return new Position(position, times, Optional.of(runner.defaults())).bytes();
+    }
+
+    /// Whether the position has changed while the driver, which sees only events, has skipped checkpoints.
+    boolean hasMovedQuietly() {
+        Job job = roundState.context.job();
+        if (job.skipsIdleCheckpoints()
+                && roundState.round.now() - comparedAt > 2 * job.interval().toMillis()) {
+            comparedAt = roundState.round.now();
+            hasMoved = Arrays.hashCode(reader.position()) != storedHash;
+        }
+        return hasMoved;
     }
 
     Optional<BucketReader<?>> bucket() {

@@ -21,6 +21,10 @@ public record Report(
         boolean wantsCheckpoint,
         Optional<Checkpoint.Share> stored,
         long nanos) {
+    /// The step of an [OfOutput] that only tells why the checkpoint store takes no writes. A released driver passes
+    /// over it, but could not read a further field.
+    public static final int CHECKPOINT_STORE = -1;
+
     /// The work of a step.
     ///
     /// @param nextDue the event time at which it has its next result, or [Long#MAX_VALUE]

@@ -13,7 +13,6 @@ import dev.hypha.stream.internal.state.ChunkWriter;
 import dev.hypha.stream.internal.state.LoggedState;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +49,7 @@ public final class Worker implements AutoCloseable {
     private final List<InputReader> inputs = new ArrayList<>();
     private final List<BucketReader<?>> buckets = new ArrayList<>();
     private @Nullable FutureTask<Checkpoint.Share> storing;
+    private final StoreAttempts storeAttempts = new StoreAttempts();
     private boolean isUnfinished;
     private long begun;
 
@@ -175,8 +176,7 @@ public final class Worker implements AutoCloseable {
     /// The mail of a stage for each worker, including this one.
     public List<byte[]> send(int stage) {
         if (stage >= stages.size()) {
-            List<byte[]> shares = buckets.get(stage - stages.size()).send();
-            return shares.isEmpty() ? Collections.nCopies(context.workers(), new byte[0]) : shares;
+            return buckets.get(stage - stages.size()).send();
         }
         StepRunner runner = stages.get(stage);
         // Partial results are only stored by their owners, so all are sent before a checkpoint.
@@ -195,7 +195,7 @@ public final class Worker implements AutoCloseable {
     /// step of any worker handles in the background.
     public void receive(int stage, List<byte[]> mail) {
         if (stage >= stages.size()) {
-            mail.stream().filter(share -> share.length > 0).forEach(buckets.get(stage - stages.size())::receive);
+            buckets.get(stage - stages.size()).receive(mail);
             return;
         }
         List<ByteReader> readers = mail.stream().map(ByteReader::new).toList();
@@ -234,9 +234,11 @@ public final class Worker implements AutoCloseable {
         return new Report(
                 runners.stream().map(StepRunner::report).toList(),
                 inputs.stream().map(InputReader::report).toList(),
-                outputs,
+                Stream.concat(outputs.stream(), storeAttempts.report().stream()).toList(),
                 isUnfinished,
-                state.wantsCheckpoint() || roundState.outboxes.stream().anyMatch(Outbox::wantsCheckpoint),
+                state.wantsCheckpoint()
+                        || (uncommitted == Long.MAX_VALUE && inputs.stream().anyMatch(InputReader::hasMovedQuietly))
+                        || roundState.outboxes.stream().anyMatch(Outbox::wantsCheckpoint),
                 stored(),
                 roundState.nanos() - begun);
     }
@@ -257,7 +259,8 @@ public final class Worker implements AutoCloseable {
         ChunkWriter chunks = new ChunkWriter(
                 Archive.ofJob(context.job().store().orElseThrow(), context.job().name()),
                 number,
-                context.launch().id() + "-" + context.worker());
+                context.launch().id() + "-" + context.worker(),
+                storeAttempts::perform);
         return () -> new Checkpoint.Share(
                 entries.apply(chunks),
                 chunks.finish(positions),
@@ -278,6 +281,7 @@ public final class Worker implements AutoCloseable {
 
     @Override
     public void close() {
+        storeAttempts.close();
         state.close();
         roundState.outboxes.forEach(Outbox::close);
         for (InputReader input : inputs) {

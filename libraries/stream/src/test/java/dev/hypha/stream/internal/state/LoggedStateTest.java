@@ -32,7 +32,8 @@ class LoggedStateTest {
                         state.include(new byte[] {(byte) key}, value);
                     }
                 }
-                List<Checkpoint.Chunk> chunks = state.capture().apply(new ChunkWriter(archive, number, "worker"));
+                List<Checkpoint.Chunk> chunks =
+                        state.capture().apply(new ChunkWriter(archive, number, "worker", Runnable::run));
                 lengths.add(chunks.size());
                 try (LoggedState restored = new LoggedState(new MemoryState())) {
                     chunks.forEach(each -> restored.restore(archive.read(each), _ -> true));

@@ -1,0 +1,144 @@
+package dev.hypha.stream.internal.files;
+
+import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.spi.internal.StoredObject;
+import dev.hypha.spi.internal.Thresholds;
+import dev.hypha.stream.internal.files.ObjectMark.Stage;
+import dev.hypha.stream.spi.Source;
+import dev.hypha.stream.spi.Source.Supply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+
+/// The objects of one worker that are partitions: some that are being read, and those that were read a short time ago.
+final class OpenObjects<T> implements AutoCloseable {
+    private static final int OPEN_MAX = Thresholds.of(16, 2);
+    private static final int RECENT_MAX = 512;
+
+    /// An object up to this size is not worth a second request.
+    private static final int SMALL_BYTES = 1024;
+
+    /// An object gets no further lines, so a program that would wait for it for ever waits for so long.
+    private static final Duration INSTEAD_OF_EVER = Duration.ofSeconds(30);
+
+    private record Recent<T>(Placeholder<T> partition, long sinceNanos) {}
+
+    final ObjectBacklog backlog = new ObjectBacklog();
+    private final ObjectPath top;
+    private final ObjectCursor.Pool<T> pool;
+    private final ObjectMarks marks;
+    private final Duration silence;
+
+    // By the hashes of their keys.
+    private final Map<Long, ObjectCursor<T>> open = new LinkedHashMap<>();
+    private final SequencedMap<Long, Recent<T>> recent = new LinkedHashMap<>();
+
+    private boolean hasTimes;
+
+    OpenObjects(ObjectPath top, ObjectCursor.Pool<T> pool, ObjectMarks marks, Duration silence) {
+        this.top = top;
+        this.pool = pool;
+        this.marks = marks;
+        this.silence = silence;
+    }
+
+    private boolean waitsForEver() {
+        return silence.compareTo(Duration.ofMillis(Long.MAX_VALUE)) >= 0;
+    }
+
+    void orderByTime(long reached) {
+        if (!hasTimes && waitsForEver() && pool.shared().settings().follows()) {
+            pool.shared()
+                    .warnings()
+                    .warn(
+                            "objects do not grow, so despite neverLeftOut windows wait only "
+                                    + INSTEAD_OF_EVER.toSeconds() + " s for each of " + top
+                                    + "; to wait for several producers, use leftOutAfter with twice the time between their uploads");
+        }
+        hasTimes = true;
+        backlog.reach(reached);
+    }
+
+    boolean isOpen(long key) {
+        return open.containsKey(key);
+    }
+
+    /// Replaces objects that have been read by those that wait, and returns the partitions.
+    List<Source.Partition<T>> rotate() {
+        List.copyOf(open.values()).stream()
+                .filter(each -> each.hasEnded() || each.hasFoundTime())
+                .forEach(this::end);
+        long holdNanos = TimeUnit.NANOSECONDS.convert(waitsForEver() ? INSTEAD_OF_EVER : silence);
+        long now = System.nanoTime();
+        for (var each = recent.entrySet().iterator(); each.hasNext(); ) {
+            var oldest = each.next();
+            if (recent.size() > RECENT_MAX || now - oldest.getValue().sinceNanos > holdNanos) {
+                marks.get(oldest.getKey()).ifPresent(mark -> marks.put(mark.with(Stage.DONE)));
+                each.remove();
+            }
+        }
+        boolean isCrowded = open.size() + backlog.size() > OPEN_MAX;
+        for (int free = OPEN_MAX - open.size(); free > 0; free--) {
+            backlog.next().ifPresent(next -> begin(next, isCrowded));
+        }
+        List<Source.Partition<T>> all = new ArrayList<>(open.values());
+        recent.values().forEach(each -> all.add(each.partition));
+        return all;
+    }
+
+    private void begin(WaitingObject next, boolean isCrowded) {
+        StoredObject object = next.object(top);
+        ObjectMark mark = marks.get(ObjectMark.keyOf(object.path())).orElseThrow();
+        recent.remove(mark.key());
+        open.put(
+                mark.key(),
+                new ObjectCursor<>(
+                        pool,
+                        next,
+                        object,
+                        mark,
+                        hasTimes && isCrowded && !next.isTimed() && object.size() > SMALL_BYTES));
+    }
+
+    private void end(ObjectCursor<T> cursor) {
+        ObjectMark mark = cursor.mark();
+        open.remove(mark.key());
+        marks.put(mark);
+        if (cursor.hasFoundTime()) {
+            backlog.add(cursor.rest());
+        } else if (cursor.failure().isPresent()) {
+            pool.shared()
+                    .warnings()
+                    .warn("windows wait for an object that cannot be read now: "
+                            + cursor.failure().get());
+            backlog.addFailed(cursor.rest(), cursor.failure().get());
+        } else {
+            marks.release(mark.key());
+            backlog.finished(cursor.origin, cursor.events());
+            // An object of a backlog has been silent while it waited.
+            keep(mark, cursor.name(), cursor.origin.isTimed() ? cursor.origin.sinceNanos() : System.nanoTime());
+        }
+    }
+
+    /// Takes the mark of an object that is not open.
+    void keep(ObjectMark mark, String name, long silentSinceNanos) {
+        marks.put(mark);
+        if (mark.stage() == Stage.RECENT && pool.shared().settings().follows()) {
+            recent.put(
+                    mark.key(), new Recent<>(new Placeholder<>(mark.id(), name, Supply.CAUGHT_UP), silentSinceNanos));
+        }
+    }
+
+    void updateMarks() {
+        open.values().forEach(each -> marks.put(each.mark()));
+    }
+
+    @Override
+    public void close() {
+        pool.threads().shutdownNow();
+    }
+}
