@@ -1,8 +1,8 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.internal.edges.BucketEdges;
+import dev.hypha.graph.internal.edges.EdgeParts;
 import dev.hypha.graph.internal.edges.SourceWarnings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +51,6 @@ public final class JobNotes {
     private static boolean isMissing(JobSpec spec, String path) {
         boolean pair = "graphalytics".equals(spec.source().get("type"));
         Stream<String> names = pair ? Stream.of(path + ".e", path + ".e.gz") : Stream.of(path);
-        return names.map(Path::of).noneMatch(Files::exists);
+        return names.noneMatch(EdgeParts::exists);
     }
 }

@@ -1,7 +1,7 @@
 package dev.hypha.graph;
 
 import dev.hypha.graph.GraphException.Kind;
-import dev.hypha.graph.internal.edges.EdgeReader;
+import dev.hypha.graph.internal.edges.EdgeParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// worker.
 ///
 /// @param vertices the file of vertices, an id on each line; without it the vertices are the ends of the edges
-/// @param edges the file of edges
+/// @param edges the file of edges; like that of vertices, it may be a folder of parts, or a pattern
 /// @param directed whether edges have a direction
 /// @param weighted whether edges have weights
 /// @param format the known properties of the files
@@ -40,19 +40,12 @@ public record TextEdges(Optional<Path> vertices, Path edges, boolean directed, b
 
     @Override
     public void scanVertices(VertexConsumer consumer) throws IOException {
-        if (vertices.isPresent()) {
-            new EdgeReader(this).scanVertices(vertices.get(), consumer);
-        } else {
-            scanEdges((source, target, weight) -> {
-                consumer.vertex(source);
-                consumer.vertex(target);
-            });
-        }
+        EdgeParts.of(this).scanVertices(consumer);
     }
 
     @Override
     public void scanEdges(EdgeConsumer consumer) throws IOException {
-        new EdgeReader(this).scanEdges(consumer);
+        EdgeParts.of(this).scanEdges(consumer);
     }
 
     /// The file of edges, for messages.

@@ -15,11 +15,9 @@ import dev.hypha.graph.internal.edges.BucketEdges;
 import dev.hypha.jobs.internal.JobCheck;
 import dev.hypha.jobs.internal.JobException;
 import dev.hypha.spi.internal.ObjectStore;
-import dev.hypha.spi.internal.StoredObject;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Checks the buckets of a job on a worker, because its client may have no keys.
 public final class BucketFunctions {
@@ -61,9 +59,7 @@ public final class BucketFunctions {
             ObjectStore store = ObjectStore.get();
             if (access().source(spec) instanceof BucketEdges edges) {
                 store.checkReading(edges.paths().getFirst());
-                source.put(
-                        BucketEdges.ETAGS,
-                        edges.current().stream().map(StoredObject::etag).collect(Collectors.joining(" ")));
+                source.put(BucketEdges.ETAGS, String.join(" ", edges.currentEtags()));
             }
             if (access().sink(spec) instanceof BucketSink sink) {
                 store.checkWriting(sink.prefix());

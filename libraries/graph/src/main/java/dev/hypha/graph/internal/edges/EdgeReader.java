@@ -211,7 +211,7 @@ public record EdgeReader(TextEdges source) {
         return doubts;
     }
 
-    private TextRows openEdges() throws IOException {
+    TextRows openEdges() throws IOException {
         EdgeFormat format = source.format();
         TextFormat text = hasOnlyHeader() ? format.text().with("header", "yes") : format.text();
         return open(source.edges(), text, !format.columns().isEmpty() || format.adjacency());

@@ -2,9 +2,11 @@ package dev.hypha.graph.internal.edges;
 
 import dev.hypha.graph.GraphSource;
 import dev.hypha.spi.internal.ObjectCopies;
+import dev.hypha.text.TextException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Finds what a job leaves out of its files. Each worker scans them several times, so the warnings do not come from
 /// these scans, but from one look at the first rows.
@@ -19,9 +21,17 @@ public final class SourceWarnings {
         if (source instanceof BucketEdges objects) {
             return ofCopies(objects);
         }
-        List<String> warnings =
-                EdgeReader.ofFiles(source).map(EdgeReader::warnings).orElse(List.of());
-        return warnings.stream().map(warning -> CODE + " " + warning).toList();
+        try {
+            Optional<EdgeReader> files = EdgeReader.ofFiles(source);
+            GraphSource listed = files.isPresent() ? EdgeParts.of(files.get().source()) : source;
+            return listed instanceof EdgeParts parts
+                    ? parts.warnings().stream()
+                            .map(warning -> CODE + " " + warning)
+                            .toList()
+                    : List.of();
+        } catch (IOException | TextException e) {
+            return List.of();
+        }
     }
 
     private static List<String> ofCopies(BucketEdges objects) {

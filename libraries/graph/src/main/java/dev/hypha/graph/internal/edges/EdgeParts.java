@@ -1,0 +1,147 @@
+package dev.hypha.graph.internal.edges;
+
+import dev.hypha.graph.GraphSource;
+import dev.hypha.graph.GraphSource.EdgeConsumer;
+import dev.hypha.graph.GraphSource.VertexConsumer;
+import dev.hypha.graph.TextEdges;
+import dev.hypha.spi.internal.ObjectPath;
+import dev.hypha.text.TextRows;
+import dev.hypha.text.internal.ChosenFiles;
+import dev.hypha.text.internal.FileSet;
+import dev.hypha.text.internal.ListedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.PatternSyntaxException;
+
+/// A graph whose edges or vertices may be in several files, as Spark and Hadoop write them. Each is read by itself.
+///
+/// @param source has their format
+/// @param notes on the files that were left out
+public record EdgeParts(TextEdges source, List<Path> edges, List<Path> vertices, List<String> notes)
+        implements GraphSource {
+    /// Warnings are looked for in so many files.
+    private static final int CHECKED_MAX = 8;
+
+    /// Lists the folders and patterns of a source.
+    public static EdgeParts of(TextEdges source) throws IOException {
+        List<String> notes = new ArrayList<>();
+        return new EdgeParts(
+                source,
+                filesOf(source.edges(), notes),
+                source.vertices().isEmpty()
+                        ? List.of()
+                        : filesOf(source.vertices().get(), notes),
+                notes);
+    }
+
+    private static List<Path> filesOf(Path path, List<String> notes) throws IOException {
+        return Files.isDirectory(path) || setOf(path.toString()).pattern().isPresent()
+                ? ListedFile.copies(list(path.toString(), notes)).paths()
+                : List.of(path);
+    }
+
+    private static FileSet setOf(String path) {
+        try {
+            return FileSet.of(path);
+        } catch (PatternSyntaxException e) {
+            return new FileSet(path, Optional.empty()); // it is reported as a missing file
+        }
+    }
+
+    /// Whether this machine has the file, or the folder of a pattern.
+    public static boolean exists(String path) {
+        return Files.exists(Path.of(setOf(path).top()));
+    }
+
+    /// Lists a folder, a prefix or a pattern.
+    static List<ListedFile> list(String path, List<String> notes) throws IOException {
+        ChosenFiles chosen;
+        try {
+            chosen = new ChosenFiles(setOf(path), false, _ -> true);
+        } catch (FileSet.Refusal e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        if (!chosen.logs().isEmpty()) {
+            throw new IOException(chosen.logs().getFirst() + "; export its current rows as CSV");
+        } else if (chosen.hasTooMany()) {
+            throw new IOException(path + " has more than " + ChosenFiles.FILES_MAX
+                    + " files; join some, or choose some by a pattern");
+        } else if (chosen.files().isEmpty()) {
+            throw new IOException("there is no " + (ObjectPath.is(path) ? "object " : "file ") + path
+                    + ", and none with content below it; check the path, and mind its letter case");
+        }
+        notes.addAll(chosen.notes());
+        return chosen.files();
+    }
+
+    private EdgeReader readerOf(Path part) {
+        return new EdgeReader(
+                new TextEdges(vertices.stream().findFirst(), part, directed(), weighted(), source.format()));
+    }
+
+    List<String> warnings() throws IOException {
+        Set<String> warnings = new LinkedHashSet<>(notes);
+        Map<Boolean, Path> byHeader = new HashMap<>();
+        for (Path part : edges.stream().limit(CHECKED_MAX).toList()) {
+            warnings.addAll(readerOf(part).warnings());
+            if (edges.size() > 1) {
+                try (TextRows rows = readerOf(part).openEdges()) {
+                    byHeader.putIfAbsent(!rows.header().isEmpty(), part);
+                }
+            }
+        }
+        if (byHeader.size() > 1) {
+            warnings.add(byHeader.get(true) + " has a header, which does not apply to " + byHeader.get(false)
+                    + "; give source.columns as numbers, such as 1,2, to read both alike");
+        }
+        return List.copyOf(warnings);
+    }
+
+    @Override
+    public boolean directed() {
+        return source.directed();
+    }
+
+    @Override
+    public boolean weighted() {
+        return source.weighted();
+    }
+
+    @Override
+    public boolean edgesNameVertices() {
+        return vertices.isEmpty();
+    }
+
+    @Override
+    public void scanVertices(VertexConsumer consumer) throws IOException {
+        for (Path part : vertices) {
+            new EdgeReader(source).scanVertices(part, consumer);
+        }
+        if (vertices.isEmpty()) {
+            scanEdges((from, to, _) -> {
+                consumer.vertex(from);
+                consumer.vertex(to);
+            });
+        }
+    }
+
+    @Override
+    public void scanEdges(EdgeConsumer consumer) throws IOException {
+        for (Path part : edges) {
+            readerOf(part).scanEdges(consumer);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return edges.getFirst() + " and its other parts";
+    }
+}
