@@ -117,10 +117,4 @@ public interface ObjectStore {
 
     /// Returns copies of objects on this machine, and downloads those that it lacks.
     ObjectCopies copies(List<StoredObject> objects) throws IOException;
-
-    /// The objects below a path, or else the one that it names.
-    default List<StoredObject> find(ObjectPath path) throws IOException {
-        List<StoredObject> below = list(path);
-        return below.isEmpty() && !path.key().isEmpty() ? stat(path).stream().toList() : below;
-    }
 }

@@ -83,6 +83,7 @@ public final class SqlLibrary implements Library {
                 inspection("files"),
                 inspection("columns"),
                 inspection("prepare"),
+                inspection("prepare-query"),
                 inspection("read"),
                 DeclaredFunction.named(FUNCTIONS + "fragment"));
     }

@@ -3,6 +3,8 @@ package dev.hypha.sql.duckdb.internal;
 import dev.hypha.sql.Column;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.files.TableColumn;
+import dev.hypha.sql.duckdb.internal.process.Session;
+import dev.hypha.sql.duckdb.internal.process.SqlText;
 import dev.hypha.sql.internal.ScanRequest;
 import dev.hypha.sql.internal.Values;
 import java.io.ByteArrayOutputStream;
@@ -68,15 +70,19 @@ final class CatalogueRows {
     private void addColumns(String table, String kind) throws InterruptedException {
         List<TableColumn> columns;
         try {
-            columns =
-                    switch (tables.find(table, List.of(), Optional.of(Set.of())).orElseThrow()) {
-                        case Source.Local local -> local.common();
-                        case Source.Remote remote -> remote.table().columns();
-                        case Source other ->
-                            other.columns().stream()
-                                    .map(each -> new TableColumn(each.name(), each.type(), false))
-                                    .toList();
-                    };
+            columns = switch (tables.find(
+                            table,
+                            List.of(),
+                            Optional.of(Set.of()),
+                            Session.Statement.of("DESCRIBE FROM " + SqlText.name(table), List.of()))
+                    .orElseThrow()) {
+                case Source.Local local -> local.common();
+                case Source.Remote remote -> remote.table().columns();
+                case Source other ->
+                    other.columns().stream()
+                            .map(each -> new TableColumn(each.name(), each.type(), false))
+                            .toList();
+            };
         } catch (SqlException e) {
             if (e.kind() != SqlException.Kind.FILE) {
                 throw e;

@@ -70,7 +70,8 @@ final class QueryTables implements AutoCloseable {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         for (String name : query.tables()) {
-            Optional<Source> source = find(name.toLowerCase(Locale.ROOT), wanted, query.columnsOf(name));
+            Optional<Source> source =
+                    find(name.toLowerCase(Locale.ROOT), wanted, query.columnsOf(name), query.statement());
             if (source.isEmpty()) {
                 Set<String> known = names().keySet();
                 throw query.unknown(name, known, files == null ? " without a cluster" : files.silence());
@@ -86,10 +87,11 @@ final class QueryTables implements AutoCloseable {
 
     /// @param wanted all names in the query
     /// @param used see [ParsedQuery#columnsOf]
-    Optional<Source> find(String name, List<String> wanted, Optional<Set<String>> used) throws InterruptedException {
+    Optional<Source> find(String name, List<String> wanted, Optional<Set<String>> used, Session.Statement query)
+            throws InterruptedException {
         @Nullable FileTable given = terms.files.get(name);
         if (given != null) {
-            return Optional.of(open(given, used));
+            return Optional.of(open(given, used, query));
         } else if (StateTables.CATALOGUE.contains(name)) {
             return Optional.of(new Source.Catalogue(CatalogueRows.columnsOf(name)));
         }
@@ -113,18 +115,18 @@ final class QueryTables implements AutoCloseable {
             TableRights.denial(calls().users(), name).ifPresent(why -> {
                 throw QueryCalls.denied(name, why);
             });
-            return Optional.of(open(own, used));
+            return Optional.of(open(own, used, query));
         }
         session.report(new Progress(0, 0, "waiting for the columns of " + name));
-        return Optional.of(new Source.Remote(all.describe(session, name, used)));
+        return Optional.of(new Source.Remote(all.describe(session, name, used, query)));
     }
 
-    private Source open(FileTable table, Optional<Set<String>> used) throws InterruptedException {
+    private Source open(FileTable table, Optional<Set<String>> used, Session.Statement query)
+            throws InterruptedException {
         ColumnUse use = ColumnUse.of(used);
-        LocalTables.Lease described = engines.tables().open(table, use, () -> session);
+        LocalTables.Lease described = engines.tables().open(table, use, Optional.of(query), () -> session);
         leases.add(described);
-        List<TableColumn> common =
-                TableTypes.decide(session, List.of(described.table().facts()), report);
+        List<TableColumn> common = TableTypes.decide(session, List.of(described.facts()), report);
         leases.add(engines.tables().reopen(table, described, use.withTypes(common), session));
         return new Source.Local(leases.getLast().table(), common);
     }

@@ -1,15 +1,13 @@
 package dev.hypha.sql.duckdb.internal.child;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hypha.sql.SqlException;
 import dev.hypha.text.TextInput;
 import dev.hypha.text.TextOptions;
 import dev.hypha.text.internal.Ambiguities;
 import dev.hypha.text.internal.JoinedRows;
 import dev.hypha.text.internal.MissingValues;
+import dev.hypha.text.internal.PathPartitions;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -185,13 +183,7 @@ final class TextFile {
         for (int at = path.getNameCount() - 2; at >= 0 && options.hasPathColumns(); at--) {
             Matcher folder = PARTITION.matcher(path.getName(at).toString());
             if (folder.matches() && !has(folder.group(1))) {
-                String value = folder.group(2).matches("NULL|__HIVE_DEFAULT_PARTITION__")
-                        ? ""
-                        : URLDecoder.decode(
-                                folder.group(2)
-                                        .replaceAll("%(?!\\p{XDigit}{2})", "%25")
-                                        .replace("+", "%2B"),
-                                UTF_8);
+                String value = PathPartitions.value(folder.group(2));
                 add(FileColumn.CONSTANT + value, folder.group(1)).guess.addField(value, 1);
             }
         }

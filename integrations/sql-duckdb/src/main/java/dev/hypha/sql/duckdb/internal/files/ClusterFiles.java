@@ -1,5 +1,6 @@
 package dev.hypha.sql.duckdb.internal.files;
 
+import dev.hypha.Call;
 import dev.hypha.Failure;
 import dev.hypha.NodeId;
 import dev.hypha.cluster.Answers;
@@ -9,6 +10,7 @@ import dev.hypha.sql.duckdb.internal.process.Session;
 import dev.hypha.sql.internal.Deadline;
 import dev.hypha.sql.internal.QueryCalls;
 import dev.hypha.sql.internal.ReportDraft;
+import dev.hypha.sql.internal.Values;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -150,7 +152,8 @@ public final class ClusterFiles {
     }
 
     /// Asks the holders of a table for its columns. They read text files that are new to them.
-    public Spread describe(Session session, String table, Optional<Set<String>> used) throws InterruptedException {
+    public Spread describe(Session session, String table, Optional<Set<String>> used, Session.Statement query)
+            throws InterruptedException {
         List<NodeId> spares = new ArrayList<>(holders(table));
         boolean isSame = isSameOnAll(table);
         Answers<FileFunctions.Description> answers;
@@ -159,9 +162,7 @@ public final class ClusterFiles {
             spares.removeAll(asked);
             answers = calls.ask(
                     asked,
-                    node -> Objects.requireNonNull(listings.get(node)).prepares()
-                            ? FileFunctionsCalls.prepare(table, used)
-                            : FileFunctionsCalls.columns(table),
+                    node -> question(Objects.requireNonNull(listings.get(node)), table, used, query),
                     timeForWork(calls.deadline()));
         } while (answers.answered().isEmpty() && !spares.isEmpty());
         answers.unanswered().forEach((node, failure) -> report.missing(table, node, failure.message()));
@@ -195,6 +196,14 @@ public final class ClusterFiles {
             }
         });
         return new Spread(table, columns, List.copyOf(answers.answered().keySet()), spares);
+    }
+
+    private static Call<FileFunctions.Description> question(
+            FileFunctions.Listing worker, String table, Optional<Set<String>> used, Session.Statement query) {
+        if (worker.prunes()) {
+            return FileFunctionsCalls.prepareQuery(table, used, query.sql(), Values.bytesOf(query.parameters()));
+        }
+        return worker.prepares() ? FileFunctionsCalls.prepare(table, used) : FileFunctionsCalls.columns(table);
     }
 
     private void noteSharedFiles(String table, Map<NodeId, FileFunctions.Description> all) {

@@ -50,6 +50,7 @@ final class FileFunctions {
     /// @param holders the workers that have had files of the tables that the query names
     /// @param prepares whether the worker has [#prepare], which the third release lacks
     /// @param buckets the paths of the tables that are in buckets
+    /// @param prunes whether the worker has [#prepareQuery], which the fourth release lacks
     record Listing(
             Map<String, Boolean> tables,
             Map<String, String> denied,
@@ -57,7 +58,8 @@ final class FileFunctions {
             List<NodeId> workers,
             Map<String, List<NodeId>> holders,
             boolean prepares,
-            Map<String, String> buckets) {
+            Map<String, String> buckets,
+            boolean prunes) {
         Listing {
             buckets = Objects.requireNonNullElse(buckets, Map.of());
             holders = Objects.requireNonNullElse(holders, Map.of()); // the third release sends none
@@ -137,7 +139,8 @@ final class FileFunctions {
                 true,
                 settings.tables().values().stream()
                         .filter(each -> tables.containsKey(each.name()) && ObjectPath.is(each.path()))
-                        .collect(Collectors.toMap(FileTable::name, FileTable::path)));
+                        .collect(Collectors.toMap(FileTable::name, FileTable::path)),
+                true);
     }
 
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "columns", idempotent = true)
@@ -148,13 +151,29 @@ final class FileFunctions {
     /// Describes a table, and lets new text files be read for a query that uses some of its columns.
     @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare", idempotent = true)
     static Description prepare(String table, Optional<Set<String>> used) throws InterruptedException {
+        return describe(table, used, Optional.empty());
+    }
+
+    /// The same for only those partitions that a query needs.
+    ///
+    /// @param parameters a list of `Values`
+    @DistributedFunction(name = SqlLibrary.FUNCTIONS + "prepare-query", idempotent = true)
+    static Description prepareQuery(String table, Optional<Set<String>> used, String sql, byte[] parameters)
+            throws InterruptedException {
+        return describe(table, used, Optional.of(Statement.of(sql, Values.readList(ByteBuffer.wrap(parameters)))));
+    }
+
+    private static Description describe(String table, Optional<Set<String>> used, Optional<Statement> query)
+            throws InterruptedException {
         Engines engines = Engines.of(TaskContext.current().runtime());
         List<Session> borrowed = new ArrayList<>();
-        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), ColumnUse.of(used), () -> {
-            borrowed.add(borrow(engines));
+        try (LocalTables.Lease open = engines.tables().open(allowed(engines, table), ColumnUse.of(used), query, () -> {
+            if (borrowed.isEmpty()) {
+                borrowed.add(borrow(engines));
+            }
             return borrowed.getLast();
         })) {
-            TableFacts facts = open.table().facts();
+            TableFacts facts = open.facts();
             TableFacts alone = TableTypes.decidedAlone(facts);
             return new Description(
                     alone.stored(),
@@ -185,7 +204,8 @@ final class FileFunctions {
                     throw SqlException.Kind.REFUSED.because("a fragment of " + table + " reads " + query.tables());
                 }
                 ColumnUse use = ColumnUse.of(query.columnsOf(table)).withTypes(columns);
-                try (LocalTables.Lease open = engines.tables().open(files, use, () -> session)) {
+                try (LocalTables.Lease open =
+                        engines.tables().open(files, use, Optional.of(query.statement()), () -> session)) {
                     session.run("SET preserve_insertion_order = false");
                     session.restrictTo(open.table().paths());
                     String node = TaskContext.current().runtime().self().id().name();

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hypha.NodeId;
 import dev.hypha.core.internal.bridge.NodeBridge;
+import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.internal.SqlLibrary;
 import dev.hypha.sql.internal.SqlSettings;
+import dev.hypha.text.internal.ChosenFiles;
+import dev.hypha.text.internal.FileSet;
 import dev.hypha.transport.PeerInfo;
 import java.io.IOException;
 import java.util.List;
@@ -50,7 +53,11 @@ final class KnownHolders {
 
     private static boolean hasFiles(FileTable table) {
         try {
-            return DataFile.exists(table) && !DataFile.of(table).isEmpty();
+            return ObjectPath.is(table.path())
+                    || (DataFile.exists(table)
+                            && !new ChosenFiles(FileSet.of(table.path()), true, _ -> true)
+                                    .files()
+                                    .isEmpty());
         } catch (IOException | SqlException | IllegalArgumentException e) {
             return true;
         }

@@ -1,10 +1,12 @@
 package dev.hypha.sql.duckdb.internal.files;
 
 import dev.hypha.spi.internal.ObjectCopies;
-import dev.hypha.spi.internal.ObjectPath;
 import dev.hypha.sql.FileTable;
 import dev.hypha.sql.SqlException;
 import dev.hypha.sql.duckdb.internal.process.Session;
+import dev.hypha.sql.internal.ReportDraft;
+import dev.hypha.text.internal.FileSet;
+import dev.hypha.text.internal.ListedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Opens tables of this machine, and keeps what it has found until their files change. Thread safe.
@@ -32,7 +36,8 @@ public final class LocalTables {
     /// For each copy of text files, how many queries and slots use it.
     private final Map<Path, Integer> users = new HashMap<>();
 
-    private record Key(FileTable table, ReadPath path) {}
+    /// @param isSample whether the files only tell which others a query needs
+    private record Key(FileTable table, ReadPath path, boolean isSample) {}
 
     private static final class Slot {
         /// Lets one query read the files while others wait for it.
@@ -42,7 +47,7 @@ public final class LocalTables {
         OpenTable latest;
     }
 
-    /// Lends a session that is not restricted yet.
+    /// Lends a session that is not restricted yet, the same one each time.
     @FunctionalInterface
     public interface Sessions {
         Session get() throws InterruptedException;
@@ -52,10 +57,21 @@ public final class LocalTables {
     public final class Lease implements AutoCloseable {
         private final OpenTable table;
         private Optional<ObjectCopies> downloads = Optional.empty();
+        private List<String> notes = List.of();
 
         private Lease(OpenTable table) {
             this.table = table;
             count(table, 1);
+        }
+
+        /// Those of the table, with the notes on the choice of its files.
+        public TableFacts facts() {
+            TableFacts own = table.facts();
+            return new TableFacts(
+                    own.stored(),
+                    own.texts(),
+                    own.appended(),
+                    Stream.concat(notes.stream(), own.notes().stream()).toList());
         }
 
         public OpenTable table() {
@@ -75,24 +91,51 @@ public final class LocalTables {
 
     /// Opens a table as its files are now.
     ///
+    /// @param query may choose among partitions
     /// @param sessions is asked only if files must be read, and before any lock is taken
     /// @throws SqlException if a file cannot be read
-    public Lease open(FileTable table, ColumnUse use, Sessions sessions) throws InterruptedException {
-        Optional<BucketFiles> objects = Optional.empty();
+    public Lease open(FileTable table, ColumnUse use, Optional<Session.Statement> query, Sessions sessions)
+            throws InterruptedException {
         try {
-            objects = ObjectPath.is(table.path()) ? Optional.of(BucketFiles.of(table)) : Optional.empty();
-            List<DataFile> files = objects.isPresent() ? objects.get().files() : DataFile.of(table);
-            Lease lease = open(table, files, use, sessions);
-            lease.downloads = objects.map(BucketFiles::copies);
-            objects = Optional.empty();
+            TableFiles files = new TableFiles(table);
+            List<ListedFile> chosen =
+                    files.choose(query, sessions, (variant, samples) -> columnsOf(variant, samples, use, sessions));
+            Lease lease = fetch(new Key(files.table, ReadPath.current(), false), chosen, use, sessions);
+            lease.notes = files.notes;
             return lease;
+        } catch (FileSet.Refusal e) {
+            throw SqlException.Kind.FILE.because(String.valueOf(e.getMessage()));
         } catch (NoSuchFileException e) {
             throw SqlException.Kind.FILE.because(
                     "the table " + table.name() + " has no files: " + e.getFile() + " does not exist");
         } catch (IOException | IllegalArgumentException e) { // the second for a wrong pattern or path
             throw unreadable(table, e);
-        } finally {
-            objects.ifPresent(unused -> unused.copies().close());
+        }
+    }
+
+    /// The files of other nodes may have given a column another type than these have.
+    private List<TableColumn> columnsOf(FileTable table, List<ListedFile> samples, ColumnUse use, Sessions sessions)
+            throws IOException, InterruptedException {
+        try (Lease lease = fetch(
+                new Key(table, ReadPath.current(), true), samples, ColumnUse.of(Optional.of(Set.of())), sessions)) {
+            Map<String, String> decided = use.types();
+            return TableTypes.decide(sessions.get(), List.of(lease.facts()), new ReportDraft()).stream()
+                    .map(each ->
+                            new TableColumn(each.name(), decided.getOrDefault(each.key(), each.type()), each.guessed()))
+                    .toList();
+        }
+    }
+
+    private Lease fetch(Key key, List<ListedFile> files, ColumnUse use, Sessions sessions)
+            throws IOException, InterruptedException {
+        ObjectCopies copies = ListedFile.copies(files);
+        try {
+            Lease lease = open(key, DataFile.of(files, copies), use, sessions);
+            lease.downloads = Optional.of(copies);
+            return lease;
+        } catch (Throwable e) {
+            copies.close();
+            throw e;
         }
     }
 
@@ -103,7 +146,11 @@ public final class LocalTables {
         try {
             return described.table.serves(use, ReadPath.current())
                     ? new Lease(described.table)
-                    : open(table, described.table.files(), use, () -> session);
+                    : open(
+                            new Key(described.table.definition(), ReadPath.current(), false),
+                            described.table.files(),
+                            use,
+                            () -> session);
         } catch (IOException e) {
             throw unreadable(table, e);
         }
@@ -114,9 +161,9 @@ public final class LocalTables {
                 "the files of the table " + table.name() + " at " + table.path() + " cannot be read: " + cause);
     }
 
-    private Lease open(FileTable table, List<DataFile> files, ColumnUse use, Sessions sessions)
+    private Lease open(Key key, List<DataFile> files, ColumnUse use, Sessions sessions)
             throws IOException, InterruptedException {
-        Key key = new Key(table, ReadPath.current());
+
         Slot slot = slotOf(key);
         Optional<Lease> known = ifServing(slot, files, use, key.path);
         return known.isPresent() ? known.get() : read(slot, key, files, use, sessions.get());

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +29,6 @@ public final class OpenTable {
     private static final int NOTES_MAX = 5;
     private static final int PLAIN_FILES_MAX = 64;
     private static final int FINGERPRINTS_MAX = 1_000;
-
-    /// A name such as `0001.part` may be that of a finished file.
-    private static final Pattern SURELY_UNFINISHED =
-            Pattern.compile("(?is).*(~|\\.([ct]sv|jsonl?|ndjson|parquet|gz)\\.\\w+)");
 
     private final FileTable table;
     private final List<DataFile> files;
@@ -60,7 +55,6 @@ public final class OpenTable {
         Session session = reading.session();
         FileTable table = reading.table();
         Set<DataFile> rest = new LinkedHashSet<>(files);
-        rest.removeIf(each -> isLeftOut(each, table));
         List<TextSource> texts = new ArrayList<>();
         for (TextSource each : earlier) {
             if (rest.containsAll(each.files()) && each.paths().allMatch(Files::exists)) {
@@ -102,11 +96,6 @@ public final class OpenTable {
         return new OpenTable(table, files, ParquetFiles.of(session, parquet), texts);
     }
 
-    private static boolean isLeftOut(DataFile file, FileTable table) {
-        return file.isUnfinishedIn(table)
-                && SURELY_UNFINISHED.matcher(file.path().toString()).matches();
-    }
-
     /// Whether it has the rows of these files. Cleaners of temporary folders delete old copies.
     boolean standsFor(List<DataFile> now) {
         return files.equals(now) && texts.stream().flatMap(TextSource::paths).allMatch(Files::exists);
@@ -115,6 +104,10 @@ public final class OpenTable {
     /// Whether a query can read it as it is.
     boolean serves(ColumnUse use, ReadPath path) {
         return texts.stream().allMatch(each -> each.serves(use, path));
+    }
+
+    FileTable definition() {
+        return table;
     }
 
     List<DataFile> files() {
@@ -161,12 +154,6 @@ public final class OpenTable {
         List<String> notes = new ArrayList<>();
         List<FileContent> contents =
                 texts.stream().flatMap(each -> each.contents().stream()).toList();
-        addSome(
-                notes,
-                files.stream()
-                        .filter(each -> each.isUnfinishedIn(table))
-                        .map(each -> each.path() + " is named like a backup or an unfinished file, and is "
-                                + (isLeftOut(each, table) ? "left out" : "read") + "; a pattern chooses the files"));
         addSome(notes, contents.stream().flatMap(each -> each.losses().stream()));
         addSome(notes, contents.stream().flatMap(each -> each.notes().stream()));
         contents.stream()

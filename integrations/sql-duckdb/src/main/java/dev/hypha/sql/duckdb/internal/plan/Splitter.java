@@ -117,7 +117,7 @@ public final class Splitter {
         List<ObjectNode> items = used.isEmpty()
                 ? List.of(Trees.named(Trees.integer(1), "hypha_row"))
                 : used.stream().map(each -> Trees.column(each.name())).toList();
-        ObjectNode select = Trees.select(items, table, filter(table, uses));
+        ObjectNode select = Trees.select(items, table, filter(query, table, uses));
         if (uses.size() == 1 && !query.isAlsoOwnName(table)) {
             select.putArray("modifiers").addAll(TopRows.modifiers(query, uses.getFirst()));
         }
@@ -133,7 +133,7 @@ public final class Splitter {
         return new ScanRequest(
                 table,
                 used(uses, columns).stream().map(Column::name).toList(),
-                filter(table, uses)
+                filter(query, table, uses)
                         .map(filter -> Comparisons.of(filter, columns, query))
                         .orElse(List.of()));
     }
@@ -154,7 +154,7 @@ public final class Splitter {
     }
 
     /// A row is needed if any place in the query may need it.
-    private Optional<JsonNode> filter(String table, List<RowExpressions> uses) {
+    static Optional<JsonNode> filter(ParsedQuery query, String table, List<RowExpressions> uses) {
         List<JsonNode> filters = uses.stream()
                 .flatMap(each -> new OuterQueries(query).filter(each).stream())
                 .toList();
