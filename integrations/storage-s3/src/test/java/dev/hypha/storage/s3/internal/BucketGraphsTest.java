@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -105,6 +106,31 @@ class BucketGraphsTest {
             assertEquals(Files.readString(folder.resolve("ranks").resolve(part)), Server.text(ranks.resolve(part)));
         }
         assertEquals(1, proxy.count("GET /hypha/.*/edges"));
+    }
+
+    @Test
+    void aPrefixOrFolderOfPartsIsOneGraph() throws Exception {
+        Path parts = Files.createDirectory(folder.resolve("parts"));
+        for (var each : Map.of(
+                        "part-0",
+                        "source,target\n1,2\n2,3",
+                        "part-1",
+                        "target,source\n1,3\n1,4\n",
+                        "part-2",
+                        "",
+                        "part-3._COPYING_",
+                        "7,8\n",
+                        "_SUCCESS",
+                        "{}")
+                .entrySet()) {
+            Server.put(top.resolve("parts/" + each.getKey()), each.getValue());
+            Files.writeString(parts.resolve(each.getKey()), each.getValue());
+        }
+        rank(Files.writeString(folder.resolve("edges"), "1 2\n2 3\n3 1\n4 1\n"), top + "/expected", 2, "");
+        for (Object source : List.of(parts, parts + "/part-*", top + "/parts")) {
+            rank(source, top + "/ranks", 2, "");
+            assertEquals(Server.lines(top.resolve("expected")), Server.lines(top.resolve("ranks")));
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hypha.checkpoint.MemoryCheckpointStore;
 import dev.hypha.spi.internal.ObjectPath;
@@ -24,6 +25,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +107,76 @@ class BucketSourceTest {
             }
         }
         assertSameBag(expected, read, "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"done/%s, 3", "other-%s, 500"})
+    void movedObjectsAreReadOnceByAnyWorker(String target, int lines) throws Exception {
+        List<String> names = List.of("a", "b", "c", "d", "e", "f");
+        List<String> expected = new ArrayList<>();
+        Queue<String> read = new ConcurrentLinkedQueue<>();
+        for (String each : names) {
+            expected.addAll(Copying.put(top.resolve(each), Copying.lines(each, lines)));
+        }
+        Semaphore listings = new Semaphore(1);
+        proxy.rule = request -> {
+            listings.acquireUninterruptibly(request.contains("encoding-type") ? 1 : 0);
+            return Fault.NONE;
+        };
+        try (RunningStream job =
+                copying(source.listedEvery(ofMillis(20)), read).workers(3).start()) {
+            Await.until(() -> read.size() == expected.size());
+            for (String each : names) {
+                Server.store().copy(top.resolve(each), top.resolve(target.formatted(each)));
+            }
+            Server.store().delete(names.subList(0, 3).stream().map(top::resolve).toList());
+            listings.release(); // it shows the others under both keys
+            Await.until(() -> proxy.count(".*encoding-type.*") == 3);
+            Server.store().delete(names.stream().map(top::resolve).toList());
+            expected.addAll(Copying.put(top.resolve("z"), List.of("last")));
+            listings.release(1_000_000);
+            Await.until(() -> read.contains("last")
+                    && job.progress().explanation().toString().contains("keeps up"));
+        }
+        assertSameBag(expected, read, "");
+    }
+
+    @Test
+    void anArchivedObjectIsBrokenAndDeniedOnesLetOthersPass() throws IOException {
+        for (int each = 0; each < 17; each++) {
+            Server.put(top.resolve("denied-" + each), "old");
+        }
+        Server.put(top.resolve("frozen"), "older");
+        Server.put(top.resolve("new"), "new");
+        proxy.rule = request ->
+                request.contains("denied") ? Fault.DENIED : request.contains("frozen") ? Fault.ARCHIVED : Fault.NONE;
+        try (var reader = new ManualReader<>(source, String.class)) {
+            Await.until(() -> reader.round() || (!reader.events.isEmpty() && !reader.broken.isEmpty()));
+            assertEquals(List.of("new"), reader.events);
+            proxy.rule = _ -> Fault.NONE;
+            assertEquals(18, reader.drain().size());
+            assertEquals(1, reader.broken.size());
+            assertHas(reader.broken.toString(), "frozen", "restore");
+        }
+    }
+
+    @Test
+    void aListingAsksOnlyForWhatCanMatchAndIsCounted() throws IOException {
+        for (String each : List.of("app-11", "web-01", "web-11", "web-12/a")) {
+            Server.put(top.resolve(each), each);
+        }
+        long before = RequestCounter.OF_PROCESS.counts().getOrDefault("ListObjectsV2", 0L);
+        try (var reader =
+                new ManualReader<>(source.subfolders(false).matching("web-*").startingAt("web-11"), String.class)) {
+            assertEquals(List.of("web-11"), reader.drain());
+        }
+        assertHas(
+                proxy.requests.element(),
+                "delimiter=",
+                "prefix=" + top.key() + "%2Fweb-",
+                "start-after=",
+                "encoding-type=url");
+        assertTrue(RequestCounter.OF_PROCESS.counts().get("ListObjectsV2") > before);
     }
 
     @Test

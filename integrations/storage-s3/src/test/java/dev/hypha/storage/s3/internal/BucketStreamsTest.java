@@ -19,6 +19,8 @@ import dev.hypha.stream.StreamJob;
 import dev.hypha.stream.SubmittedStream;
 import dev.hypha.stream.connect.FileSink;
 import dev.hypha.stream.connect.TextLines;
+import dev.hypha.testkit.cluster.ClusterTransport;
+import dev.hypha.testkit.cluster.TestCluster;
 import dev.hypha.testkit.internal.Await;
 import dev.hypha.testkit.internal.ChildJvm;
 import dev.hypha.testkit.internal.JvmCommand;
@@ -27,9 +29,14 @@ import dev.hypha.testkit.internal.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,6 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs whose input, results and checkpoints are all in a bucket.
 @Tag("process")
@@ -126,10 +135,9 @@ class BucketStreamsTest {
     void checkpointsLeaveNoOldPiecesOrUploads() throws Exception {
         try (CheckpointStore store = store()) {
             try (RunningStream job = start(store)) {
-                for (int each = 0; each < Integer.getInteger("hypha.checkpoints", Trial.size(20, 100)); each += 5) {
-                    int wanted = each + 5;
+                while (job.progress().checkpoint() < Integer.getInteger("hypha.checkpoints", Trial.size(20, 100))) {
                     addInput(1);
-                    Await.until(() -> job.progress().checkpoint() >= wanted);
+                    Await.until(() -> job.progress().published() == expected.size());
                 }
                 Await.until(() -> job.progress().published() == expected.size());
             }
@@ -138,6 +146,61 @@ class BucketStreamsTest {
             assertTrue(left.size() <= 14, left::toString);
         }
         assertEachOnce();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PUT .*", "PUT .*manifest", "DELETE .*"})
+    void aJobWaitsForAStoreThatTakesNoCheckpoint(String refused) throws Exception {
+        try (CheckpointStore store = store();
+                RunningStream job = start(store)) {
+            Await.until(() -> job.progress().checkpoint() > 0);
+            addInput(1);
+            Await.until(() -> job.progress().published() == expected.size());
+            proxy.rule = request -> request.matches(refused) ? Fault.DENIED : Fault.NONE;
+            addInput(3);
+            Await.value(
+                    () -> job.progress().explanation().toString(),
+                    text -> text.contains("checkpoint store is not available"));
+            proxy.rule = _ -> Fault.NONE;
+            Await.until(() -> job.progress().published() == expected.size());
+            assertEquals(0, job.progress().recoveries());
+        }
+        assertEachOnce();
+    }
+
+    @Test
+    void aJobRecoversWhileItsKeysAreRefused() throws Exception {
+        try (TestCluster cluster = TestCluster.start(2, ClusterTransport.TCP, 1, (_, _) -> {})) {
+            addInput(1);
+            SubmittedStream job = StreamCluster.submit(cluster.client(), Copying.spec(top));
+            Await.until(() -> job.status().progress().published() == expected.size());
+            // The records of jobs stay available, so that the master can start another driver.
+            proxy.rule = request -> request.contains("master") ? Fault.NONE : Fault.DENIED;
+            cluster.kill(job.status().driver().orElseThrow());
+            Await.value(() -> job.status().toString(), text -> text.contains("store cannot be opened"));
+            proxy.rule = _ -> Fault.NONE;
+            addInput(1);
+            Await.until(() -> job.status().progress().published() == expected.size());
+        }
+        assertEachOnce();
+    }
+
+    @Test
+    void anIdleJobStoresOnlyWhatHasChanged() throws Exception {
+        addInput(1);
+        try (CheckpointStore store = store();
+                RunningStream job = start(store)) {
+            Await.until(() -> job.progress().published() == expected.size());
+            Map<Long, Set<Optional<Instant>>> confirmations = new HashMap<>();
+            long idle = Await.value(job::progress, seen -> {
+                        Set<Optional<Instant>> times =
+                                confirmations.computeIfAbsent(seen.checkpoint(), _ -> new HashSet<>());
+                        return times.add(seen.checkpointAt()) && times.size() > 10;
+                    })
+                    .checkpoint();
+            Server.store().delete(Server.results(top.resolve("in"))); // changes a position, without any event
+            Await.until(() -> job.progress().checkpoint() > idle);
+        }
     }
 
     @Test

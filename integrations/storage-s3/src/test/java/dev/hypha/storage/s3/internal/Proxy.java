@@ -22,6 +22,8 @@ final class Proxy implements Closeable {
         UNAVAILABLE,
         CONFLICT,
         OTHER_REGION,
+        DENIED,
+        ARCHIVED,
         LOST_ANSWER,
         STALLED_BODY,
         IGNORED_CONDITION
@@ -67,11 +69,17 @@ final class Proxy implements Closeable {
             if (Stream.of("GET /", "PUT /", "POST /", "HEAD /", "DELETE /").anyMatch(bytes::startsWith)) {
                 request = bytes.substring(0, bytes.indexOf(" HTTP/"));
                 requests.add(request);
-                fault = rule.apply(request);
+                // As a bucket with Object Lock does.
+                boolean lacksChecksum = request.startsWith("PUT")
+                        && !bytes.contains("Content-MD5")
+                        && !bytes.contains("x-amz-copy-source");
+                fault = lacksChecksum ? Fault.DENIED : rule.apply(request);
                 switch (fault) {
                     case UNAVAILABLE -> answer(client, "503 Unavailable");
                     case CONFLICT -> answer(client, "409 Conflict");
                     case OTHER_REGION -> answer(client, "301 Moved\r\nx-amz-bucket-region: eu-north-1");
+                    case DENIED -> refuse(client, "AccessDenied", "dummy-id may not perform: kms:GenerateDataKey");
+                    case ARCHIVED -> refuse(client, "InvalidObjectState", "It is archived");
                     default -> {}
                 }
             }
@@ -94,9 +102,21 @@ final class Proxy implements Closeable {
             return fault != Fault.STALLED_BODY && !client.isOutputShutdown();
         }
 
+        private static void refuse(Socket client, String code, String message) throws IOException {
+            answer(
+                    client,
+                    "403 Forbidden\r\nx-amz-request-id: R17",
+                    "<Error><Code>" + code + "</Code><Message>" + message + "</Message></Error>");
+        }
+
         private static void answer(Socket client, String status) throws IOException {
+            answer(client, status, "");
+        }
+
+        private static void answer(Socket client, String status, String body) throws IOException {
             client.getOutputStream()
-                    .write(("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+                    .write(("HTTP/1.1 " + status + "\r\nContent-Length: " + body.length()
+                                    + "\r\nConnection: close\r\n\r\n" + body)
                             .getBytes(ISO_8859_1));
             client.shutdownOutput();
         }

@@ -101,4 +101,10 @@ class RefusalsTest {
                 .sink("out", FileSink.intoBucket(top + "/out"));
         assertHas(assertThrows(StreamException.class, job::dryRun).getMessage(), "reads the results", top + "/out");
     }
+
+    @Test
+    void aMissingPermissionInTheWordsOfTheStore() {
+        proxy.rule = request -> request.startsWith("PUT") ? Fault.DENIED : Fault.NONE;
+        assertRefused(top, "(*** may not perform: kms:GenerateDataKey, request R17)");
+    }
 }
